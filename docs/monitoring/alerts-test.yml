@@ -174,3 +174,41 @@ tests:
             exp_annotations:
               summary: 2 chunks in z1 r1 have a poor disk or link
               action: "Run: stowage health, which names the disks and what helps"
+
+  - name: The licence expires, and the pool is not blamed
+    interval: 1m
+    input_series:
+      - series: 'stowage_licence_remaining_seconds'
+        values: "604860-60x20 -60x20"
+      - series: 'stowage_pool_new_bytes{pool="default",tier="capacity"}'
+        values: "1000x20 0x20"
+    alert_rule_test:
+      - alertname: StowageLicenceEnds
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: StowageLicenceEnds
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: The licence expires within a week, or has expired; after that, new data is refused
+              action: "Run: stowage licence show, and renew the licence"
+      - alertname: StowagePoolFull
+        eval_time: 40m
+        exp_alerts: []
+
+  - name: The licence fills up
+    interval: 1m
+    input_series:
+      - series: 'stowage_licence_used_ratio{resource="nodes"}'
+        values: "0.95x70"
+      - series: 'stowage_licence_used_ratio{resource="capacity"}'
+        values: "0.5x70"
+    alert_rule_test:
+      - alertname: StowageLicenceFillsUp
+        eval_time: 65m
+        exp_alerts:
+          - exp_labels: {severity: warning, resource: nodes}
+            exp_annotations:
+              summary: 95% of the licensed nodes in use
+              action: "Run: stowage licence show, and extend the licence before you add hardware"

@@ -108,7 +108,7 @@ groups:
           summary: "{{ $value }} chunks are silent in {{ $labels.zone }} {{ $labels.rack }}"
           action: "Run: stowage status, which says when they count as lost"
       - alert: StowagePoolFull
-        expr: max by (pool, tier) (stowage_pool_new_bytes) == 0
+        expr: max by (pool, tier) (stowage_pool_new_bytes) == 0 unless on () stowage_licence_remaining_seconds < 0
         for: 5m
         labels:
           severity: critical
@@ -124,6 +124,22 @@ groups:
           summary: "Pool {{ $labels.pool }} will be full within a week"
           action: "Add chunks"
       # A pause is no finding, and is easily forgotten.
+      - alert: StowageLicenceEnds
+        expr: min(stowage_licence_remaining_seconds) < 7 * 86400
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The licence expires within a week, or has expired; after that, new data is refused"
+          action: "Run: stowage licence show, and renew the licence"
+      - alert: StowageLicenceFillsUp
+        expr: max by (resource) (stowage_licence_used_ratio) >= 0.9
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the licensed {{ $labels.resource }} in use"
+          action: "Run: stowage licence show, and extend the licence before you add hardware"
       - alert: StowageBalancePaused
         expr: max by (pool, tier) (stowage_balance_state{state="paused"}) == 1
         for: 3d

@@ -200,7 +200,32 @@ public interface OperatorListener {
     default void onReserved(final long correlationId, final ReserveForAllocationReplyDecoder reply) {}
 
     /**
-     * An event came.
+     * The topology has changed. Events are lost during a disconnection or a leader change: query the state afterwards.
+     *
+     * @param topologyVersion the new topology version.
+     * @param nodeMapVersion  the version of the set of nodes.
+     */
+    default void onTopologyChanged(final long topologyVersion, final long nodeMapVersion) {}
+
+    /**
+     * The topology has been unchanged for {@code TOPOLOGY_STABLE_MS}. Needs feature level 4.
+     *
+     * @param topologyVersion the version that is stable.
+     * @param nodeMapVersion  the version of the set of nodes.
+     */
+    default void onTopologyStable(final long topologyVersion, final long nodeMapVersion) {}
+
+    /**
+     * The maintenance of a node has started, has ended, or has a new end time, whoever caused it. Needs feature level 4.
+     *
+     * @param node    the node id.
+     * @param isOn    whether the node is in maintenance now.
+     * @param untilMs the end time, in milliseconds of the log's clock; 0 if there is none.
+     */
+    default void onMaintenanceChanged(final int node, final boolean isOn, final long untilMs) {}
+
+    /**
+     * Called for every event, after its own method if it has one.
      *
      * @param templateId of the message.
      * @param buffer     with the frame; valid only during the call.

@@ -1,12 +1,14 @@
 package io.stowage.client;
 
 import io.stowage.client.frame.FrameReader;
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.ConfigReplyDecoder;
 import io.stowage.codecs.EmsReplyDecoder;
 import io.stowage.codecs.HeadroomReplyDecoder;
 import io.stowage.codecs.LicenceReplyDecoder;
+import io.stowage.codecs.MaintenanceChangedDecoder;
 import io.stowage.codecs.MemberListReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.NodesReplyDecoder;
@@ -21,7 +23,9 @@ import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.SpaceReplyDecoder;
 import io.stowage.codecs.StateHashReplyDecoder;
 import io.stowage.codecs.StatusReplyDecoder;
+import io.stowage.codecs.TopologyChangedDecoder;
 import io.stowage.codecs.TopologyReplyDecoder;
+import io.stowage.codecs.TopologyStableDecoder;
 import io.stowage.codecs.TroublesReplyDecoder;
 import io.stowage.codecs.wire.Templates;
 import org.agrona.DirectBuffer;
@@ -54,6 +58,9 @@ final class OperatorReplies {
     private final TroublesReplyDecoder troubles = new TroublesReplyDecoder();
     private final ReservationsReplyDecoder reservations = new ReservationsReplyDecoder();
     private final RemovalReplyDecoder removal = new RemovalReplyDecoder();
+    private final TopologyChangedDecoder changed = new TopologyChangedDecoder();
+    private final TopologyStableDecoder stable = new TopologyStableDecoder();
+    private final MaintenanceChangedDecoder maintenance = new MaintenanceChangedDecoder();
 
     OperatorReplies(final OperatorListener listener) {
         this.listener = listener;
@@ -70,9 +77,27 @@ final class OperatorReplies {
     }
 
     void onEvent(final DirectBuffer frame, final int offset, final int length) {
-        if (reader.wrap(frame, offset, length)) {
-            listener.onEvent(reader.templateId(), frame, offset, length);
+        if (!reader.wrap(frame, offset, length)) {
+            return;
         }
+        final int templateId = reader.templateId();
+        switch (templateId) {
+            case TopologyChangedDecoder.TEMPLATE_ID -> {
+                changed.wrapAndApplyHeader(frame, offset, reader.header());
+                listener.onTopologyChanged(changed.topologyVersion(), changed.nodeMapVersion());
+            }
+            case TopologyStableDecoder.TEMPLATE_ID -> {
+                stable.wrapAndApplyHeader(frame, offset, reader.header());
+                listener.onTopologyStable(stable.topologyVersion(), stable.nodeMapVersion());
+            }
+            case MaintenanceChangedDecoder.TEMPLATE_ID -> {
+                maintenance.wrapAndApplyHeader(frame, offset, reader.header());
+                listener.onMaintenanceChanged(
+                        (int) maintenance.node(), maintenance.on() == BooleanType.TRUE, maintenance.until());
+            }
+            default -> {}
+        }
+        listener.onEvent(templateId, frame, offset, length);
     }
 
     void onReply(final long correlationId, final DirectBuffer frame, final int offset, final int length) {

@@ -198,7 +198,10 @@ public final class ResultText {
             case LICENCE_CAPACITY ->
                 "the licence covers " + size(expected, found) + " but the total would be " + size(found, expected)
                         + "; extend it";
-            case LICENCE_EXPIRED -> "the licence expired at " + Instant.ofEpochMilli(found) + "; renew it";
+            // A refused reservation does not carry the time.
+            case LICENCE_EXPIRED ->
+                (found == 0 ? "the licence has expired" : "the licence expired at " + Instant.ofEpochMilli(found))
+                        + "; renew it";
             case MISSING_CAPABILITIES ->
                 "the software lacks the enabled capabilities 0x" + Long.toHexString(found) + "; upgrade it";
             case CLUSTER_NOT_STARTED -> "the log has no cluster yet; start the server once, or run stowage init";

@@ -56,7 +56,9 @@ class ResultTextTest {
         assertThat(ResultText.of(ResultCode.CONFLICT, Reason.NODE_HAS_CHUNKS, 0, 3))
                 .isEqualTo("the node still has 3 chunks; remove them first");
         assertThat(ResultText.of(ResultCode.LICENCE_EXCEEDED, Reason.LICENCE_EXPIRED, 0, 0))
-                .isEqualTo("the licence expired at 1970-01-01T00:00:00Z; renew it");
+                .isEqualTo("the licence has expired; renew it");
+        assertThat(ResultText.of(ResultCode.LICENCE_EXCEEDED, Reason.LICENCE_EXPIRED, 0, 1_000))
+                .isEqualTo("the licence expired at 1970-01-01T00:00:01Z; renew it");
         assertThat(ResultText.of(ResultCode.MALFORMED, Reason.PROTOCOL_VERSION, 1 << 16, 2 << 8))
                 .isEqualTo(
                         "protocol version 0.2.0 is incompatible with the server's 1.0.0; use builds of the same major version");

@@ -124,6 +124,7 @@ final class CommandDispatcher {
     private final ClusterCommands clusterCommands;
     private final Capabilities capabilities;
     private final MemberListCommand memberList;
+    private final Topology topology;
     private final NodeCommands nodeCommands;
     private final PoolCommands poolCommands;
     private final ChunkPlaces places;
@@ -167,7 +168,7 @@ final class CommandDispatcher {
         this.tables = tables;
         this.candidates = candidates;
         this.replies = replies;
-        final Topology topology = new Topology(tables, candidates, replies);
+        topology = new Topology(tables, candidates, replies);
         accounting = new SpaceAccounting(tables, candidates);
         reservations = new Reservations(tables, accounting);
         moves = new MoveAccounting(tables, candidates);
@@ -306,6 +307,7 @@ final class CommandDispatcher {
                 }
                 if (tables.cluster.level() >= RulesLevel.V0_4) {
                     quotas.enforceElevateLimit(command);
+                    topology.onTick(command);
                 }
             }
             case SessionClosedDecoder.TEMPLATE_ID -> {
@@ -390,8 +392,10 @@ final class CommandDispatcher {
             case MoveNodeDecoder.TEMPLATE_ID -> nodeCommands.moveNode(command);
             case RemoveNodeDecoder.TEMPLATE_ID -> nodeCommands.removeNode(command);
             case MaintenanceDecoder.TEMPLATE_ID -> {
-                isolationCommands.maintenance(command);
-                stopCommands.onMaintenance(command);
+                if (stopCommands.admitsMaintenance(command)) {
+                    isolationCommands.maintenance(command);
+                    stopCommands.onMaintenance(command);
+                }
             }
             case IsolateDecoder.TEMPLATE_ID -> isolationCommands.isolate(command);
             case DeclareLostDecoder.TEMPLATE_ID -> isolationCommands.declareLost(command);

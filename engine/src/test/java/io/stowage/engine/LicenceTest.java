@@ -10,6 +10,9 @@ import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SetLicenceEncoder;
+import io.stowage.codecs.TroubleKind;
+import io.stowage.codecs.TroublesQueryEncoder;
+import io.stowage.codecs.TroublesReplyDecoder;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.engine.EngineFixture.Row;
 import org.junit.jupiter.api.AfterEach;
@@ -82,6 +85,29 @@ class LicenceTest {
 
         assertThat(fixture.registerChunk("10.9.9.9", 1)).isEqualTo(ResultCode.LICENCE_EXCEEDED);
         assertThat(fixture.reason()).isEqualTo(Reason.LICENCE_CHUNKS);
+    }
+
+    @Test
+    void shouldListAChunkWhoseCapacityIsNotCoveredUntilItIs() {
+        licence(0, 100 * GIB, 0);
+        final int chunk = fixture.healthyChunk(1, 120 * GIB);
+
+        final TroublesReplyDecoder.RowsDecoder rows = troubles();
+        assertThat(rows.count()).isOne();
+        assertThat(rows.next().kind()).isEqualTo(TroubleKind.CAPACITY_UNLICENSED);
+        assertThat(rows.subject()).isEqualTo(chunk);
+        assertThat(rows.found()).isEqualTo(120 * GIB);
+
+        licence(0, 200 * GIB, 0);
+        fixture.keepAlive(chunk, 1, -1, 120 * GIB, 0);
+        assertThat(troubles().count()).isZero();
+    }
+
+    private TroublesReplyDecoder.RowsDecoder troubles() {
+        fixture.local.submit(fixture.local
+                .begin(new TroublesQueryEncoder(), fixture.operator())
+                .encodedLength());
+        return fixture.local.reply(new TroublesReplyDecoder()).rows();
     }
 
     private void licence(final int maxChunks, final long maxRawBytes, final long expiryMs) {

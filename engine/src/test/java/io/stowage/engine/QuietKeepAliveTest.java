@@ -4,12 +4,16 @@ import static io.stowage.engine.EngineFixture.EXTENT;
 import static io.stowage.engine.EngineFixture.GIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ChunksHeardEncoder;
+import io.stowage.codecs.KeepAliveEncoder;
 import io.stowage.codecs.KeepAliveReplyDecoder;
+import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Provision;
 import io.stowage.engine.EngineFixture.Row;
 import io.stowage.engine.state.RulesLevel;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +87,17 @@ class QuietKeepAliveTest {
         fixture.healthyChunk(1, 10 * GIB);
 
         assertThat(again()).isEqualTo(NOBODY);
+    }
+
+    @Test
+    void shouldLogThatAnIdleChunkStartsToMeasureItsLoad() {
+        fixture.healthyChunk(1, 10 * GIB);
+        final UnsafeBuffer frame = new UnsafeBuffer(fixture.log.getLast().frame());
+        new KeepAliveEncoder().wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH).loadMeasured(BooleanType.TRUE);
+
+        assertThat(answered(frame)).isEqualTo(NOBODY);
+        fixture.applyFrame(fixture.sessionId, frame);
+        assertThat(answered(frame)).isZero();
     }
 
     /** The newest entry once more. */

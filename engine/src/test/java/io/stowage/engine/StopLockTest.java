@@ -90,6 +90,27 @@ class StopLockTest {
         return chunks;
     }
 
+    @Test
+    void shouldNotLetTheServiceManagerEndAHold() {
+        hold(1);
+
+        assertThat(endMaintenanceAsServiceManager(1)).isEqualTo(ResultCode.CONFLICT);
+        assertThat(fixture.reason()).isEqualTo(Reason.STOP_LOCK_HELD);
+        assertThat(inMaintenance()).containsExactly(1);
+
+        fixture.maintenance(2, true);
+        assertThat(endMaintenanceAsServiceManager(2)).isEqualTo(ResultCode.OK);
+        assertThat(inMaintenance()).containsExactly(1);
+    }
+
+    private ResultCode endMaintenanceAsServiceManager(final int node) {
+        return fixture.local.submit(fixture.local
+                .begin(new MaintenanceEncoder(), fixture.sender(Role.SERVICE_MANAGER, 0, 0))
+                .node(node)
+                .on(BooleanType.FALSE)
+                .encodedLength());
+    }
+
     private StopLockReplyDecoder lock() {
         fixture.local.submit(fixture.local
                 .begin(new StopLockQueryEncoder(), fixture.operator())

@@ -1,5 +1,5 @@
 /**
- * Programs to copy from: an extent manager and a storage daemon, written with the SDK alone.
+ * Programs to copy from: an extent manager, a storage daemon and a service manager, written with the SDK alone.
  */
 @NullMarked
 package io.stowage.examples;

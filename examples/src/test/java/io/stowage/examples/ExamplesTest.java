@@ -13,6 +13,8 @@ import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -191,6 +193,53 @@ class ExamplesTest {
                         + " has no secret for CHUNK; 'stowage init' writes a file for each kind of machine\n");
     }
 
+    @Test
+    void shouldRegisterANodeAndFollowItsMaintenance() throws IOException, InterruptedException {
+        launchServer(Secrets.generate(new SecureRandom()));
+        try (BlockingOperator operator = operator()) {
+            await(
+                    "the feature level is the newest",
+                    () -> operator.rules().level() == operator.rules().newestLevel());
+            operator.configure(ConfigKey.TOPOLOGY_STABLE_MS, 200).orThrow();
+            final int old =
+                    operator.registerNode("10.0.0.1", "old", "z1", "r1", "").id();
+            operator.command(() -> operator.client().maintenance(old, 0, true)).orThrow();
+            final Process manager = start(
+                    "services",
+                    ServiceManager.class,
+                    "aeron:udp?endpoint=" + server().endpoint(),
+                    writeSecret(Role.SERVICE_MANAGER));
+            awaitOutput("node 1 is in maintenance", operator);
+
+            try (Writer input = manager.outputWriter(StandardCharsets.UTF_8)) {
+                input.append("register 10.0.0.2 new z1 r1\nstart-maintenance 2\nstart-maintenance 9\n")
+                        .flush();
+                awaitOutput("topology 2 is stable", operator);
+                operator.command(() -> operator.client().maintenance(old, 0, false))
+                        .orThrow();
+                awaitOutput("node 1 is in service", operator);
+                input.append("end-maintenance 2\nlicence 7 2199-01-01T00:00:00Z\n");
+            }
+
+            assertThat(manager.waitFor()).as(output("services")).isZero();
+            assertThat(output("services"))
+                    .containsSubsequence(
+                            "registered node 2", "node 2 is in maintenance", "refused", "node 2 is in service");
+            assertThat(operator.licence().maxNodes()).isEqualTo(7);
+        }
+    }
+
+    private void awaitOutput(final String text, final BlockingOperator operator) throws IOException {
+        await("the service manager prints " + text, () -> {
+            operator.poll();
+            try {
+                return output("services").contains(text);
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
     private static boolean areReported(final BlockingOperator operator, final int extents) {
         final List<SpaceRow> rows = operator.space();
         return rows.size() == REPLICAS
@@ -272,7 +321,8 @@ class ExamplesTest {
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs > 0) {
                 final StringBuilder said = new StringBuilder();
-                for (final String name : new String[] {"daemon-1", "manager-5", "manager-2", "manager-40"}) {
+                for (final String name :
+                        new String[] {"daemon-1", "manager-5", "manager-2", "manager-40", "services"}) {
                     said.append(Files.exists(directory.resolve(name)) ? name + ": " + output(name) : "");
                 }
                 throw new AssertionError("waited in vain until " + what + "\n" + said);

@@ -3,8 +3,10 @@ package io.stowage.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.DiskGoneEncoder;
+import io.stowage.codecs.MaintenanceEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.engine.state.RulesLevel;
@@ -32,6 +34,23 @@ class RequestScreenTest {
                 .isEqualTo(Verdict.REFUSE);
         assertThat(screen.reason()).isEqualTo(Reason.UNKNOWN_TEMPLATE);
         assertThat(screen.atLevel(() -> RulesLevel.V0_3).check(daemon, frame, 0, length))
+                .isEqualTo(Verdict.COMMAND);
+    }
+
+    /** A member of version 0.3 refuses it, and all members must decide alike. */
+    @Test
+    void shouldLetTheServiceManagerStartMaintenanceFromFeatureLevel4() {
+        final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
+        final MaintenanceEncoder command = Blank.message(new MaintenanceEncoder(), frame, new MessageHeaderEncoder());
+        command.header().clusterHigh(1).clusterLow(2).role(Role.SERVICE_MANAGER);
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + command.encodedLength();
+        final RequestScreen screen = new RequestScreen(Authorisation.ofMember(false), 1, 2, 4096);
+        final Speaker manager = new Daemon(Role.SERVICE_MANAGER, 0);
+
+        assertThat(screen.atLevel(() -> RulesLevel.V0_3).check(manager, frame, 0, length))
+                .isEqualTo(Verdict.REFUSE);
+        assertThat(screen.result()).isEqualTo(ResultCode.NOT_AUTHORISED);
+        assertThat(screen.atLevel(() -> RulesLevel.V0_4).check(manager, frame, 0, length))
                 .isEqualTo(Verdict.COMMAND);
     }
 }

@@ -14,6 +14,8 @@ import io.stowage.tools.explain.Explain;
 import io.stowage.tools.health.HealthCommand;
 import io.stowage.tools.init.Init;
 import io.stowage.tools.journal.JournalCommand;
+import io.stowage.tools.licence.LicenceCommand;
+import io.stowage.tools.load.LoadCommand;
 import io.stowage.tools.node.NodeCommand;
 import io.stowage.tools.plan.Plan;
 import io.stowage.tools.pool.PoolCommand;
@@ -55,6 +57,7 @@ final class Commands {
             Map.entry("health", HealthCommand::new),
             Map.entry("errors", ErrorsCommand::new),
             Map.entry("top", Top::new),
+            Map.entry("load", LoadCommand::new),
             Map.entry("node", NodeCommand::new),
             Map.entry("chunk", ChunkCommand::new),
             Map.entry("topology", TopologyCommand::new),
@@ -63,6 +66,7 @@ final class Commands {
             Map.entry("recover", RecoverCommand::new),
             Map.entry("rebalance", RebalanceCommand::new),
             Map.entry("capability", CapabilityCommand::new),
+            Map.entry("licence", LicenceCommand::new),
             Map.entry("config", ConfigCommand::new),
             Map.entry("alloc", Alloc::new),
             Map.entry("free", Free::new),
@@ -77,8 +81,8 @@ final class Commands {
             Map.entry("probe", Probe::new),
             Map.entry("completion", Stowage.Completion::new));
 
-    /** Groups with one command alone, which need not be named. */
-    private static final Map<String, String> ONLY = Map.of("topology", "show", "recover", "status");
+    /** The default command of a group, which need not be named. */
+    private static final Map<String, String> ONLY = Map.of("topology", "show", "recover", "status", "licence", "show");
 
     private static final List<String> ABOUT = List.of("-h", "--help", "-V", "--version");
 

@@ -105,8 +105,8 @@ class ClusterMetricsTest {
                     .noneMatch(line -> line.contains("MEMBER_SILENT"));
             assertThat(answered)
                     .as(
-                            "status, headroom, troubles, settings, extent managers, chunks, nodes, pools, space, balance, disks, spread, stop lock")
-                    .isEqualTo(13);
+                            "status, headroom, troubles, settings, extent managers, chunks, nodes, pools, space, balance, disks, spread, stop lock, licence")
+                    .isEqualTo(14);
         }
     }
 
@@ -139,6 +139,28 @@ class ClusterMetricsTest {
                         "stowage_finding{code=\"SPREAD_UNKNOWN\",level=\"warn\"} 1.0")
                 .noneMatch(line -> line.startsWith("stowage_pool_survives"))
                 .noneMatch(line -> line.startsWith("stowage_pool_attached_extents") && line.contains("capacity"));
+    }
+
+    @Test
+    void shouldExportAnExpiredLicence() throws IOException {
+        assertThat(metricsAfter(MANUAL.resolve("licence-expired.jsonl")))
+                .contains(
+                        "stowage_finding{code=\"LICENCE_EXPIRED\",level=\"error\"} 1.0",
+                        "stowage_finding{code=\"POOL_FULL\",level=\"error\"} 0.0",
+                        "stowage_licence_used_ratio{resource=\"nodes\"} 0.75",
+                        "stowage_pool_new_bytes{pool=\"default\",tier=\"capacity\"} 0.0")
+                .anyMatch(line -> line.startsWith("stowage_licence_remaining_seconds -"));
+    }
+
+    @Test
+    void shouldExportOnlyLoadsThatAreKnown() throws IOException {
+        assertThat(metricsAfter(MANUAL.resolve("io-load.jsonl")))
+                .contains(
+                        "stowage_rack_reads_per_second{pool=\"default\",rack=\"r1\",zone=\"z1\"} 0.0",
+                        "stowage_rack_load_unknown{pool=\"default\",rack=\"r1\",zone=\"z1\"} 2.0");
+        assertThat(metricsAfter(MANUAL.resolve("licence-expired.jsonl")))
+                .contains("stowage_rack_load_unknown{pool=\"default\",rack=\"r1\",zone=\"z1\"} 3.0")
+                .noneMatch(line -> line.startsWith("stowage_rack_reads_per_second"));
     }
 
     private List<String> metricsAfter(final Path scenario) throws IOException {

@@ -96,6 +96,9 @@ class TlsParityTest {
             capability hold 3
             capability release 3
             capability list
+            licence set --nodes 100 --capacity 1PB
+            licence show
+            load --by node
             status
             health
             top --once

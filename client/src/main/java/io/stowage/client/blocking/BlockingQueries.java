@@ -67,11 +67,17 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed class BlockingQueries permits BlockingOperator {
     private final QueryChannel channel;
+    private final BooleanType ignoresLicence;
     private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder queryHeader = new MessageHeaderEncoder();
 
     BlockingQueries(final QueryChannel channel) {
+        this(channel, BooleanType.FALSE);
+    }
+
+    private BlockingQueries(final QueryChannel channel, final BooleanType ignoresLicence) {
         this.channel = channel;
+        this.ignoresLicence = ignoresLicence;
     }
 
     /**
@@ -365,9 +371,28 @@ public sealed class BlockingQueries permits BlockingOperator {
     private <T> List<T> headroomRows(final BiFunction<HeadroomReplyDecoder.RowsDecoder, FailureDomain, T> reader) {
         final HeadroomReplyDecoder reply = new HeadroomReplyDecoder();
         return listing(row -> reader.apply(row, reply.configured()), after -> {
-            ask(begin(new HeadroomQueryEncoder()).after(after), reply);
+            ask(begin(new HeadroomQueryEncoder()).after(after).ignoreLicence(ignoresLicence), reply);
             return new Page<>(reply.next(), reply.rows());
         });
+    }
+
+    /**
+     * Returns a view whose {@link #headroom} and {@link #usableRoom} show the free space of the disks even after the licence has expired. By default, they
+     * then show that nothing fits.
+     *
+     * @return the same queries, over the same channel.
+     */
+    public BlockingQueries ignoringLicence() {
+        return new BlockingQueries(channel, BooleanType.TRUE);
+    }
+
+    /**
+     * Reads the IOPS and bandwidth of all chunks, and sums them.
+     *
+     * @return the load by chunk, node, pool, zone and cluster.
+     */
+    public LoadReport load() {
+        return LoadReport.read(this);
     }
 
     /**

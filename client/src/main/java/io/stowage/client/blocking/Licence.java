@@ -12,4 +12,17 @@ package io.stowage.client.blocking;
  * @param expiryMs     milliseconds of the log's clock; 0: never.
  */
 public record Licence(
-        long maxNodes, long nodes, long maxChunks, long chunks, long maxRawBytes, long usedRawBytes, long expiryMs) {}
+        long maxNodes, long nodes, long maxChunks, long chunks, long maxRawBytes, long usedRawBytes, long expiryMs) {
+    /** No limits and no expiry, as before a licence is set. */
+    public static final Licence UNLIMITED = new Licence(0, 0, 0, 0, 0, 0, 0);
+
+    /**
+     * Tests the expiry as the server does.
+     *
+     * @param timeMs the time of the log's clock; see {@link ClusterStatus#timeMs()}.
+     * @return true if new data and new registrations are refused.
+     */
+    public boolean isExpiredAt(final long timeMs) {
+        return expiryMs != 0 && timeMs > expiryMs;
+    }
+}

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -373,6 +374,17 @@ public final class ExtentKeeper implements AutoCloseable {
          */
         public Context leaseHintListener(final LeaseHintListener listener) {
             options.leaseHintListener = listener;
+            return this;
+        }
+
+        /**
+         * Sets an optional listener for the capabilities that all chunks have, and that may therefore be used.
+         *
+         * @param listener called with the bit mask of the enabled capabilities whenever it changes, also after connecting.
+         * @return this context.
+         */
+        public Context chunkCapabilityListener(final LongConsumer listener) {
+            options.chunkCapabilityListener = listener;
             return this;
         }
 

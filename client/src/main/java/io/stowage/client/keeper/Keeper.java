@@ -346,6 +346,11 @@ final class Keeper implements ExtentListener {
     }
 
     @Override
+    public void onChunkCapabilities(final long enabled) {
+        parts.settings().chunkCapabilityListener.accept(enabled);
+    }
+
+    @Override
     public long localBytes(final int chunk, final int spaceClass) {
         return attachments.localBytes(chunk, spaceClass);
     }

@@ -2,6 +2,7 @@ package io.stowage.client.keeper;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** The optional values of an {@link ExtentKeeper.Context}, which documents and checks them. */
 final class KeeperSettings {
@@ -18,4 +19,5 @@ final class KeeperSettings {
     boolean balances = true;
     Consumer<Chunk> chunkListener = _ -> {};
     LeaseHintListener leaseHintListener = (_, _) -> {};
+    LongConsumer chunkCapabilityListener = _ -> {};
 }

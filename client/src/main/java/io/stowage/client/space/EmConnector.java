@@ -173,6 +173,8 @@ final class EmConnector {
         extentBytes = reply.extentBytes();
         thinBlockBytes = reply.thinBlockBytes();
         lastTold.topology(reply.topologyVersion(), reply.nodeMapVersion());
+        lastTold.capabilities(reply.enabledCapabilities());
+        lastTold.chunkCapabilities(reply.actingVersion(), reply.enabledChunkCapabilities());
         if (reply.reportWanted() == BooleanType.TRUE) {
             report.want();
         }

@@ -156,11 +156,19 @@ public interface ExtentListener {
     default void onLeaseHint(final int chunk, final boolean mayOwn) {}
 
     /**
-     * The set of capabilities changed that all extent managers have: from now on each must have them.
+     * The set of capabilities changed that all extent managers have: from now on each must have them. Also called after connecting.
      *
      * @param enabled bits.
      */
     default void onCapabilities(final long enabled) {}
+
+    /**
+     * The enabled capabilities of chunks have changed: every chunk has them, so they may be used. If any are enabled, the first call comes before
+     * {@link #onReady}. A change during a disconnection is passed on after reconnecting. Needs a server of version 0.4.
+     *
+     * @param enabled the bit mask of all enabled capabilities.
+     */
+    default void onChunkCapabilities(final long enabled) {}
 
     /**
      * Space was given back.

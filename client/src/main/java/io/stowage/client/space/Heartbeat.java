@@ -162,6 +162,7 @@ final class Heartbeat {
         lastTold.topology(reply.topologyVersion(), reply.nodeMapVersion());
         lastTold.modes(reply.migrate(), reply.drain(), reply.elevate() == BooleanType.TRUE);
         lastTold.performanceLoad(reply.performanceLoadPpm());
+        lastTold.chunkCapabilities(reply.actingVersion(), reply.enabledChunkCapabilities());
         // While one is under way, it may well be what is wanted; the next beat asks again.
         if (reply.reportWanted() == BooleanType.TRUE && report.state() == ReportState.IDLE) {
             report.want();

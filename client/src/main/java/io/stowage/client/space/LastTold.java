@@ -4,7 +4,7 @@ import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.EmHeartbeatReplyDecoder;
 import io.stowage.codecs.MigrateStrategy;
 
-/** Tells the listener modes, load and versions when they differ from what it was told last. */
+/** Tells the listener modes, load, capabilities and versions when they differ from what it was told last. */
 final class LastTold {
     private static final long NO_LOAD = EmHeartbeatReplyDecoder.performanceLoadPpmNullValue();
 
@@ -15,6 +15,8 @@ final class LastTold {
     private MigrateStrategy migrate = MigrateStrategy.NULL_VAL;
     private DrainMode drain = DrainMode.NULL_VAL;
     private boolean elevate;
+    private long capabilities;
+    private long chunkCapabilities;
 
     LastTold(final ExtentListener listener) {
         this.listener = listener;
@@ -25,6 +27,22 @@ final class LastTold {
             topologyVersion = newTopologyVersion;
             nodeMapVersion = newNodeMapVersion;
             listener.onTopology(newTopologyVersion, newNodeMapVersion);
+        }
+    }
+
+    void capabilities(final long enabled) {
+        if (enabled != capabilities) {
+            capabilities = enabled;
+            listener.onCapabilities(enabled);
+        }
+    }
+
+    /** Older servers do not send the field, and its null value is a valid set of capabilities. */
+    void chunkCapabilities(final int schemaVersion, final long enabled) {
+        if (schemaVersion >= EmHeartbeatReplyDecoder.enabledChunkCapabilitiesSinceVersion()
+                && enabled != chunkCapabilities) {
+            chunkCapabilities = enabled;
+            listener.onChunkCapabilities(enabled);
         }
     }
 

@@ -4,6 +4,7 @@ import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameReader;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CapabilityEnabledDecoder;
+import io.stowage.codecs.ChunkCapabilitiesEnabledDecoder;
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.CommandReplyDecoder;
@@ -53,6 +54,7 @@ final class ReplyAdapter {
     private final LeaseOwnerReplyDecoder leaseOwners = new LeaseOwnerReplyDecoder();
     private final LeaseOwnerHintDecoder leaseHint = new LeaseOwnerHintDecoder();
     private final CapabilityEnabledDecoder capabilityEnabled = new CapabilityEnabledDecoder();
+    private final ChunkCapabilitiesEnabledDecoder chunkCapabilities = new ChunkCapabilitiesEnabledDecoder();
     private final SlotsFreedDecoder slotsFreed = new SlotsFreedDecoder();
     private final TopologyChangedDecoder topologyChanged = new TopologyChangedDecoder();
     private final ChunkStateChangedDecoder chunkChanged = new ChunkStateChangedDecoder();
@@ -178,7 +180,12 @@ final class ReplyAdapter {
             }
             case CapabilityEnabledDecoder.TEMPLATE_ID -> {
                 capabilityEnabled.wrapAndApplyHeader(frame, offset, reader.header());
-                listener.onCapabilities(capabilityEnabled.capabilities());
+                lastTold.capabilities(capabilityEnabled.capabilities());
+                listener.onEvent(reader.templateId(), frame, offset, length);
+            }
+            case ChunkCapabilitiesEnabledDecoder.TEMPLATE_ID -> {
+                chunkCapabilities.wrapAndApplyHeader(frame, offset, reader.header());
+                lastTold.chunkCapabilities(chunkCapabilities.actingVersion(), chunkCapabilities.capabilities());
                 listener.onEvent(reader.templateId(), frame, offset, length);
             }
             case SlotsFreedDecoder.TEMPLATE_ID -> {

@@ -49,6 +49,8 @@ public final class ServerFrames {
     private final ReserveForAllocationReplyEncoder reserved = new ReserveForAllocationReplyEncoder();
     private final ReserveForRepositionReplyEncoder repositioned = new ReserveForRepositionReplyEncoder();
     private final EmHeartbeatReplyEncoder heartbeat = new EmHeartbeatReplyEncoder();
+    private long emCapabilities;
+    private long chunkCapabilities;
     private final CommandReplyEncoder command = new CommandReplyEncoder();
     private long position = 1000;
 
@@ -78,12 +80,19 @@ public final class ServerFrames {
                 .nodeMapVersion(1)
                 .extentBytes(256L << 20)
                 .thinBlockBytes(256L << 10)
-                .enabledCapabilities(0)
+                .enabledCapabilities(emCapabilities)
+                .enabledChunkCapabilities(chunkCapabilities)
                 .reportWanted(reportWanted ? BooleanType.TRUE : BooleanType.FALSE)
                 .repositions(repositions)
                 .sessionTimeoutMs(sessionTimeoutMs)
                 .expiredReposition(expiredReposition);
         return MessageHeaderEncoder.ENCODED_LENGTH + reply.encodedLength();
+    }
+
+    /** Sets the enabled capabilities for later replies. */
+    public void capabilities(final long ofExtentManagers, final long ofChunks) {
+        emCapabilities = ofExtentManagers;
+        chunkCapabilities = ofChunks;
     }
 
     /** Tells from now on that so many repositions hold slots. */
@@ -236,7 +245,8 @@ public final class ServerFrames {
                 .expiredReposition(expiredReposition)
                 .plan(plan)
                 .modesVersion(modesVersion)
-                .performanceLoadPpm(performanceLoadPpm);
+                .performanceLoadPpm(performanceLoadPpm)
+                .enabledChunkCapabilities(chunkCapabilities);
         heartbeat.quotasCount(0);
         final EmHeartbeatReplyEncoder.MovesEncoder moves = heartbeat.movesCount(moveBytes == 0 ? 0 : 1);
         if (moveBytes != 0) {

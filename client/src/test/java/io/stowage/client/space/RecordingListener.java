@@ -154,6 +154,16 @@ final class RecordingListener implements ExtentListener {
     }
 
     @Override
+    public void onCapabilities(final long enabled) {
+        news.add("capabilities " + enabled);
+    }
+
+    @Override
+    public void onChunkCapabilities(final long enabled) {
+        news.add("chunk capabilities " + enabled);
+    }
+
+    @Override
     public void onTopology(final long topologyVersion, final long nodeMapVersion) {
         news.add("topology " + topologyVersion + " " + nodeMapVersion);
     }

@@ -126,7 +126,7 @@ public final class BalanceRules {
 
     /** A rack joins node by node: what went to the first would have to move again. */
     private boolean isTopologyStable(final long nowMs) {
-        return nowMs - cluster.topologyChangedAtMs() >= config.value(Setting.TOPOLOGY_STABLE_MS);
+        return cluster.isTopologyStable(nowMs, config);
     }
 
     /** Rebuilds change the loads that a plan relies on. */

@@ -4,18 +4,23 @@ import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.DeclareLostDecoder;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.IsolateDecoder;
+import io.stowage.codecs.MaintenanceChangedEncoder;
 import io.stowage.codecs.MaintenanceDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /** Maintenance of nodes, sub-health of chunks by hand, and the operator's word that a silent chunk is lost. */
 public final class IsolationCommands {
+    private final ClusterTable cluster;
     private final ChunkTable chunks;
     private final NodeTable nodes;
     private final ChunkStates states;
@@ -23,8 +28,10 @@ public final class IsolationCommands {
     private final MaintenanceDecoder maintenance = new MaintenanceDecoder();
     private final IsolateDecoder isolate = new IsolateDecoder();
     private final DeclareLostDecoder declareLost = new DeclareLostDecoder();
+    private final MaintenanceChangedEncoder changed = new MaintenanceChangedEncoder();
 
     public IsolationCommands(final Tables tables, final ChunkStates states, final Replies replies) {
+        cluster = tables.cluster;
         chunks = tables.chunks;
         nodes = tables.nodes;
         this.states = states;
@@ -49,9 +56,19 @@ public final class IsolationCommands {
 
     /** Sets the maintenance of a node, given by its row. */
     public void maintenance(final CommandContext command, final int node, final boolean on, final long untilMs) {
+        final boolean isChange = on != nodes.inMaintenance(node) || (on && untilMs != nodes.maintenanceUntilMs(node));
         nodes.maintenance(node, on, untilMs);
         for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {
             isolate(command, chunk, ChunkTable.MAINTENANCE_BIT, on);
+        }
+        if (isChange && cluster.level() >= RulesLevel.V0_4) {
+            changed.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
+                    .position(command.position())
+                    .until(nodes.maintenanceUntilMs(node))
+                    .node(Integer.toUnsignedLong(nodes.id(node)))
+                    .on(on ? BooleanType.TRUE : BooleanType.FALSE);
+            replies.announce(command, Role.SERVICE_MANAGER, changed.encodedLength());
+            replies.announce(command, Role.OPERATOR, changed.encodedLength());
         }
     }
 

@@ -9,6 +9,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
@@ -23,6 +24,7 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 
 /** A chunk is alive: takes over what it measured, and answers with the fence. Checked whole before anything changes. */
@@ -40,6 +42,7 @@ public final class KeepAliveCommand {
     private final CandidateIndex candidates;
     private final NodeHealthTable paths;
     private final DiskFacts disk;
+    private final Troubles troubles;
     private final Replies replies;
     private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
     private final KeepAliveReplyEncoder reply = new KeepAliveReplyEncoder();
@@ -54,6 +57,7 @@ public final class KeepAliveCommand {
         chunks = tables.chunks;
         safety = tables.safety;
         paths = tables.nodeHealth;
+        troubles = tables.troubles;
         disk = new DiskFacts(tables);
         this.states = states;
         this.accounting = accounting;
@@ -147,6 +151,9 @@ public final class KeepAliveCommand {
     /** Takes over what is told; returns the raw capacity that the licence does not cover, and so is not taken. */
     private long apply(final CommandContext command, final int chunk) {
         final long unlicensed = growRawCapacity(command, chunk);
+        if (unlicensed == 0) {
+            troubles.settle(TroubleKind.CAPACITY_UNLICENSED, chunks.id(chunk));
+        }
         wrap(command);
         int offered = 0;
         boolean capacityChanged = false;
@@ -185,6 +192,7 @@ public final class KeepAliveCommand {
                 keepAlive.writeIops(),
                 keepAlive.readBytesPerSecond(),
                 keepAlive.writeBytesPerSecond());
+        chunks.loadMeasured(chunk, isLoadMeasured(keepAlive));
         chunks.running(
                 chunk,
                 keepAlive.runningRecovers(),
@@ -201,6 +209,10 @@ public final class KeepAliveCommand {
         }
         states.health(command, chunk, keepAlive.warning() == BooleanType.TRUE ? Health.WARNING : Health.HEALTHY);
         return unlicensed;
+    }
+
+    boolean isLoadMeasured(final KeepAliveDecoder message) {
+        return cluster.level() >= RulesLevel.V0_4 && message.loadMeasured() == BooleanType.TRUE;
     }
 
     /** What a keepalive says of the network replaces what its node said before, if its chunk speaks for the node. */
@@ -245,6 +257,7 @@ public final class KeepAliveCommand {
         }
         final long licensed = cluster.licensedRawBytes();
         if (licensed != 0 && cluster.usedRawBytes() + growth > licensed) {
+            troubles.note(TroubleKind.CAPACITY_UNLICENSED, chunks.id(chunk), command.timestampMs()).found = growth;
             return cluster.usedRawBytes() + growth - licensed;
         }
         chunks.rawCapacityBytes(chunk, told);

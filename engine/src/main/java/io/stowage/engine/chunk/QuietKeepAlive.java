@@ -68,6 +68,7 @@ public final class QuietKeepAlive {
                         keepAlive.writeIops(),
                         keepAlive.readBytesPerSecond(),
                         keepAlive.writeBytesPerSecond())
+                && answers.isLoadMeasured(keepAlive) == chunks.isLoadMeasured(chunk)
                 && chunks.ran(
                         chunk,
                         keepAlive.runningRecovers(),

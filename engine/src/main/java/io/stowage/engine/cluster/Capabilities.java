@@ -1,8 +1,8 @@
 package io.stowage.engine.cluster;
 
 import io.stowage.codecs.CapabilityEnabledEncoder;
+import io.stowage.codecs.ChunkCapabilitiesEnabledEncoder;
 import io.stowage.codecs.HoldCapabilityDecoder;
-import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
@@ -12,7 +12,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentManagerTable;
-import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
 
 /**
@@ -21,8 +21,6 @@ import io.stowage.engine.state.Tables;
  * <p>Only once the topology has been stable for a while: of a cluster that starts or is being upgraded, the first ones say nothing about the others.
  */
 public final class Capabilities {
-    private static final int ALL = 0;
-
     private final ClusterTable cluster;
     private final ConfigTable config;
     private final ChunkTable chunks;
@@ -30,6 +28,7 @@ public final class Capabilities {
     private final Replies replies;
     private final HoldCapabilityDecoder hold = new HoldCapabilityDecoder();
     private final CapabilityEnabledEncoder enabled = new CapabilityEnabledEncoder();
+    private final ChunkCapabilitiesEnabledEncoder chunksEnabled = new ChunkCapabilitiesEnabledEncoder();
 
     public Capabilities(final Tables tables, final Replies replies) {
         cluster = tables.cluster;
@@ -59,8 +58,7 @@ public final class Capabilities {
 
     /** A tick: enables what everybody can do by now. */
     public void onTick(final CommandContext command) {
-        final long stableMs = command.timestampMs() - cluster.topologyChangedAtMs();
-        if (stableMs < config.value(Setting.TOPOLOGY_STABLE_MS)) {
+        if (!cluster.isTopologyStable(command.timestampMs(), config)) {
             return;
         }
         long ofChunks = chunks.count() == 0 ? 0 : -1;
@@ -96,13 +94,14 @@ public final class Capabilities {
             enabled.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
                     .position(command.position())
                     .capabilities(now);
-            command.sink()
-                    .onEvent(
-                            ofManagers ? Role.EXTENT_MANAGER : Role.CHUNK,
-                            ALL,
-                            replies.buffer(),
-                            0,
-                            MessageHeaderEncoder.ENCODED_LENGTH + enabled.encodedLength());
+            replies.announce(command, ofManagers ? Role.EXTENT_MANAGER : Role.CHUNK, enabled.encodedLength());
+            if (!ofManagers && cluster.level() >= RulesLevel.V0_4) {
+                chunksEnabled
+                        .wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
+                        .position(command.position())
+                        .capabilities(now);
+                replies.announce(command, Role.EXTENT_MANAGER, chunksEnabled.encodedLength());
+            }
         }
     }
 }

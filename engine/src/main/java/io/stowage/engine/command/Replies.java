@@ -5,6 +5,7 @@ import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReplyHeaderEncoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
 import org.agrona.MutableDirectBuffer;
 
 /** The buffer in which every reply and event is encoded, and the reply that most commands share. */
@@ -53,6 +54,15 @@ public final class Replies {
      */
     public void send(final CommandContext command, final int encodedLength) {
         command.sink().onReply(command.sessionId(), buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength);
+    }
+
+    /**
+     * Sends the encoded event to every session of a role.
+     *
+     * @param encodedLength of the message without the SBE header.
+     */
+    public void announce(final CommandContext command, final Role role, final int encodedLength) {
+        command.sink().onEvent(role, 0, buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength);
     }
 
     /** Answers with a result and its reason. */

@@ -81,6 +81,7 @@ final class ChunkQueries {
             if (chunks.isUsed(chunk)) {
                 encode(rows.next(), chunk);
                 encodeSilence(rows, chunk, query.timestampMs());
+                encodeLoad(rows, chunk);
                 left--;
             }
         }
@@ -109,12 +110,19 @@ final class ChunkQueries {
                 .health(Health.get((short) chunks.health(chunk)))
                 .isolation(ChunkStates.isolationOf(chunks.isolation(chunk)))
                 .slots(chunks.slots(chunk))
-                .readIops(Integer.toUnsignedLong(chunks.readIops(chunk)))
-                .writeIops(Integer.toUnsignedLong(chunks.writeIops(chunk)))
-                .readBytesPerSecond(chunks.readBytesPerSecond(chunk))
-                .writeBytesPerSecond(chunks.writeBytesPerSecond(chunk))
-                .loadKnown(BooleanType.TRUE)
                 .running(chunks.runningCommands(chunk));
+    }
+
+    /** The last figures of an unresponsive chunk say nothing about now. Older daemons send zeros if they measure nothing. */
+    private void encodeLoad(final ChunksReplyEncoder.RowsEncoder row, final int chunk) {
+        final int health = chunks.health(chunk);
+        final boolean isKnown = (health == Health.HEALTHY.value() || health == Health.WARNING.value())
+                && (chunks.isLoadMeasured(chunk) || !chunks.hadTraffic(chunk, 0, 0, 0, 0));
+        row.loadKnown(isKnown ? BooleanType.TRUE : BooleanType.FALSE)
+                .readIops(isKnown ? Integer.toUnsignedLong(chunks.readIops(chunk)) : 0)
+                .writeIops(isKnown ? Integer.toUnsignedLong(chunks.writeIops(chunk)) : 0)
+                .readBytesPerSecond(isKnown ? chunks.readBytesPerSecond(chunk) : 0)
+                .writeBytesPerSecond(isKnown ? chunks.writeBytesPerSecond(chunk) : 0);
     }
 
     private void encodeSilence(final ChunksReplyEncoder.RowsEncoder row, final int chunk, final long nowMs) {

@@ -63,8 +63,7 @@ final class ClusterQueries {
     void status(final CommandContext query, final long commandCount) {
         status.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(status.header(), query, ResultCode.OK, Reason.NONE);
-        final long stableMs = config.value(Setting.TOPOLOGY_STABLE_MS);
-        final boolean stable = query.timestampMs() - cluster.topologyChangedAtMs() >= stableMs;
+        final boolean stable = cluster.isTopologyStable(query.timestampMs(), config);
         status.clusterHigh(cluster.clusterHigh())
                 .clusterLow(cluster.clusterLow())
                 .time(query.timestampMs())

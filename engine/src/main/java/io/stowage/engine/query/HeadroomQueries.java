@@ -14,6 +14,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.spread.SpreadSums;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.NodeTable;
@@ -34,6 +35,7 @@ final class HeadroomQueries {
     private static final int ZONE = TopologyOrder.ZONE + 1;
 
     private final Replies replies;
+    private final ClusterTable cluster;
     private final ConfigTable config;
     private final PoolTable pools;
     private final NodeTable nodes;
@@ -49,6 +51,7 @@ final class HeadroomQueries {
     private final HeadroomReplyEncoder reply = new HeadroomReplyEncoder();
 
     HeadroomQueries(final Tables tables, final Replies replies, final HeadroomMeasure headroom) {
+        cluster = tables.cluster;
         config = tables.config;
         pools = tables.pools;
         nodes = tables.nodes;
@@ -65,6 +68,8 @@ final class HeadroomQueries {
     void headroom(final CommandContext command) {
         query.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int rowCount = findCapacity();
+        final boolean isRefused =
+                cluster.isLicenceExpired(command.timestampMs()) && !CommandContext.isTrue(query.ignoreLicence());
         page.lay(query.after(), query.pageSize(), HeadroomReplyEncoder.RowsEncoder.sbeBlockLength(), rowCount, isTold);
         reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(reply.header(), command, ResultCode.OK, Reason.NONE);
@@ -74,6 +79,9 @@ final class HeadroomQueries {
             if (hasCapacity[row]) {
                 reported.sum(row / SpaceClass.TIERS, row % SpaceClass.TIERS, command.timestampMs());
                 encode(rows.next(), row / SpaceClass.TIERS, row % SpaceClass.TIERS);
+                if (isRefused) {
+                    rows.newBytes(0).extentsOfTwo(0).extentsOfThree(0);
+                }
                 left--;
             }
         }

@@ -134,6 +134,10 @@ final class TroubleQueries {
         if (chunk == RowTable.NONE || trouble.kind == TroubleKind.DISK_GONE) {
             return chunk != RowTable.NONE;
         }
+        if (trouble.kind == TroubleKind.CAPACITY_UNLICENSED) {
+            // A later keepalive without changes is not logged, and so does not settle it.
+            return trouble.toldAtMs >= chunks.lastKeepAliveMs(chunk);
+        }
         final boolean hasMovedThere = nodes.findByIp(trouble.ipHigh, trouble.ipLow) == chunks.node(chunk)
                 && (trouble.port == 0 || trouble.port == chunks.port(chunk));
         return !hasMovedThere && isRecent;

@@ -33,6 +33,9 @@ public final class ChunkTable extends RowTable {
     /** Isolated because others hardly reach its node. */
     public static final int NETWORK_BIT = 4;
 
+    /** In the byte of the tiers. */
+    private static final int LOAD_MEASURED_BIT = 0x40;
+
     private static final int ID = 0;
     private static final int NODE = ID + Integer.BYTES;
     private static final int POOL = NODE + Integer.BYTES;
@@ -218,11 +221,20 @@ public final class ChunkTable extends RowTable {
 
     /** A bit for each tier that a chunk offers. */
     public int tiers(final int row) {
-        return buffer.getByte(offset(row) + TIERS);
+        return buffer.getByte(offset(row) + TIERS) & ~LOAD_MEASURED_BIT;
     }
 
     public void tiers(final int row, final int bits) {
-        buffer.putByte(offset(row) + TIERS, (byte) bits);
+        buffer.putByte(offset(row) + TIERS, (byte) (bits | (isLoadMeasured(row) ? LOAD_MEASURED_BIT : 0)));
+    }
+
+    /** Whether its last keepalive said that it measures its I/O load. Always false below feature level 4. */
+    public boolean isLoadMeasured(final int row) {
+        return (buffer.getByte(offset(row) + TIERS) & LOAD_MEASURED_BIT) != 0;
+    }
+
+    public void loadMeasured(final int row, final boolean isMeasured) {
+        buffer.putByte(offset(row) + TIERS, (byte) (tiers(row) | (isMeasured ? LOAD_MEASURED_BIT : 0)));
     }
 
     /** Known incarnation of a chunk: incarnation; 0: no keepalive yet. */

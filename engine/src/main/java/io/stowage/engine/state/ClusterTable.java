@@ -23,6 +23,7 @@ import io.stowage.engine.table.TableMemory;
  *                                240 how long a reposition takes, ms, times 16
  *  from level 3 on:              248 chunks removed so far    256 ids of the last 256 of them
  *                               1280 when the state was last restored from a copy; 0: never
+ *  from level 4 on:             1288 topology version that was announced as stable; 0: none
  * </pre>
  *
  * All times are milliseconds of the log's clock, all sums bytes.
@@ -70,11 +71,12 @@ public final class ClusterTable extends RowTable {
     private static final int REMOVED_IDS = REMOVALS + Long.BYTES;
     private static final int KEPT_REMOVED_IDS = 256;
     private static final int RESTORED_AT = REMOVED_IDS + KEPT_REMOVED_IDS * Integer.BYTES;
+    private static final int STABLE_VERSION = RESTORED_AT + Long.BYTES;
 
     /** A reposition counts as one of so many in the mean. */
     private static final int MEAN_OF = 16;
 
-    private static final int[] ROW_LENGTHS = {REPOSITIONS, REMOVALS, RESTORED_AT + Long.BYTES};
+    private static final int[] ROW_LENGTHS = {REPOSITIONS, REMOVALS, STABLE_VERSION, STABLE_VERSION + Long.BYTES};
 
     private final int row;
 
@@ -250,6 +252,20 @@ public final class ClusterTable extends RowTable {
     /** When the topology changed last, milliseconds. */
     public long topologyChangedAtMs() {
         return buffer.getLong(row + TOPOLOGY_CHANGED_AT);
+    }
+
+    /** Whether the topology has been unchanged for {@code TOPOLOGY_STABLE_MS}. */
+    public boolean isTopologyStable(final long timestampMs, final ConfigTable config) {
+        return timestampMs - topologyChangedAtMs() >= config.value(Setting.TOPOLOGY_STABLE_MS);
+    }
+
+    /** The topology version that was announced as stable; 0: none. */
+    public long announcedStableVersion() {
+        return buffer.getLong(row + STABLE_VERSION);
+    }
+
+    public void announcedStableVersion(final long version) {
+        buffer.putLong(row + STABLE_VERSION, version);
     }
 
     /**

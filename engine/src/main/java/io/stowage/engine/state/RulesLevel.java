@@ -3,8 +3,11 @@ package io.stowage.engine.state;
 import io.stowage.codecs.CheckStopDecoder;
 import io.stowage.codecs.DiskGoneDecoder;
 import io.stowage.codecs.LeaveOutOfBalanceDecoder;
+import io.stowage.codecs.MaintenanceDecoder;
+import io.stowage.codecs.RegisterNodeDecoder;
 import io.stowage.codecs.RemoveChunksDecoder;
 import io.stowage.codecs.ReportSpreadDecoder;
+import io.stowage.codecs.Role;
 
 /**
  * By which rules a log is decided. A log decides again whenever it is replayed: code that decides otherwise than a released version, changes state
@@ -44,6 +47,7 @@ public final class RulesLevel {
      * A failing disk is emptied wherever the spread allows, and the health budget limits how many are at once. I/O errors count, a missing measurement does not.
      * Targets respect every width in use, and balance learns from refusals which it cannot reach. Full chunks free space for a drain, whose feasibility may be unknown.
      * Reports may count prefetched placements, as a term of their own.
+     * The service manager registers nodes and sets maintenance, and is notified of maintenance and of a stable topology.
      */
     public static final int V0_4 = 4;
 
@@ -89,5 +93,14 @@ public final class RulesLevel {
             case ReportSpreadDecoder.TEMPLATE_ID, CheckStopDecoder.TEMPLATE_ID -> V0_4;
             default -> V0_1;
         };
+    }
+
+    /** The level from which a member accepts a command from a role. Below it, an older member would refuse the command as not authorised. */
+    public static int ofPermission(final Role role, final int templateId) {
+        return role == Role.SERVICE_MANAGER
+                        && (templateId == RegisterNodeDecoder.TEMPLATE_ID
+                                || templateId == MaintenanceDecoder.TEMPLATE_ID)
+                ? V0_4
+                : V0_1;
     }
 }

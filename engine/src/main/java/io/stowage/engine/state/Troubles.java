@@ -125,6 +125,8 @@ public final class Troubles {
     }
 
     private static boolean isSlight(final Trouble trouble) {
-        return trouble.kind == TroubleKind.SEGMENTS_STALE || trouble.kind == TroubleKind.SEGMENTS_UNKNOWN;
+        return trouble.kind == TroubleKind.SEGMENTS_STALE
+                || trouble.kind == TroubleKind.SEGMENTS_UNKNOWN
+                || trouble.kind == TroubleKind.CAPACITY_UNLICENSED;
     }
 }

@@ -86,12 +86,7 @@ public final class StopCommands {
             }
             replies.send(command, ResultCode.OK);
         } else if (locks ? own != LOCK && checks.is(LOCK, Field.OWNER) : own == LOCK) {
-            replies.send(
-                    command,
-                    ResultCode.CONFLICT,
-                    Reason.STOP_LOCK_HELD,
-                    checks.get(LOCK, Field.OWNER),
-                    Math.max(0, checks.get(LOCK, Field.DEADLINE) - command.timestampMs()));
+            refuseAsLocked(command);
         } else if (isValid(command, locks ? MAX_LOCK_MS : MAX_CHECK_MS) && readSet(command)) {
             final int check = locks ? LOCK : own == RowTable.NONE ? freeCheck() : own;
             if (check == RowTable.NONE) {
@@ -104,6 +99,15 @@ public final class StopCommands {
             ask(command, check, mode == StopMode.HOLD);
             answer(command, check);
         }
+    }
+
+    private void refuseAsLocked(final CommandContext command) {
+        replies.send(
+                command,
+                ResultCode.CONFLICT,
+                Reason.STOP_LOCK_HELD,
+                checks.get(LOCK, Field.OWNER),
+                Math.max(0, checks.get(LOCK, Field.DEADLINE) - command.timestampMs()));
     }
 
     private boolean isValid(final CommandContext command, final long maxMs) {
@@ -216,11 +220,21 @@ public final class StopCommands {
         }
     }
 
+    /** Before a {@code Maintenance} command; false after a refusal was sent. The service manager cannot end an operator's hold. */
+    public boolean admitsMaintenance(final CommandContext command) {
+        if (heldNode(command) != RowTable.NONE
+                && ownMaintenance.on() == BooleanType.FALSE
+                && command.header().role() == Role.SERVICE_MANAGER) {
+            refuseAsLocked(command);
+            return false;
+        }
+        return true;
+    }
+
     /** After a {@code Maintenance} command. A held node whose maintenance an operator has ended leaves the set. */
     public void onMaintenance(final CommandContext command) {
-        ownMaintenance.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
-        final int node = nodes.findById((int) ownMaintenance.node());
-        if (!maintenance.isOn() || node == RowTable.NONE || !sets.isIn(node, LOCK)) {
+        final int node = heldNode(command);
+        if (node == RowTable.NONE) {
             return;
         }
         if (!nodes.inMaintenance(node)) {
@@ -232,6 +246,13 @@ public final class StopCommands {
         } else if (ownMaintenance.on() == BooleanType.TRUE && ownMaintenance.until() >= 0) {
             maintenance.onOwnMaintenance(command, node);
         }
+    }
+
+    /** The node of a {@code Maintenance} command if the lock holds it, otherwise {@link RowTable#NONE}. */
+    private int heldNode(final CommandContext command) {
+        ownMaintenance.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
+        final int node = nodes.findById((int) ownMaintenance.node());
+        return maintenance.isOn() && node != RowTable.NONE && sets.isIn(node, LOCK) ? node : RowTable.NONE;
     }
 
     private void end(final CommandContext command, final int check) {

@@ -1,12 +1,13 @@
 package io.stowage.engine.topology;
 
-import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.TopologyChangedEncoder;
+import io.stowage.codecs.TopologyStableEncoder;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeHealthTable;
@@ -23,6 +24,7 @@ import io.stowage.engine.table.RowTable;
  */
 public final class Topology {
     private final ClusterTable cluster;
+    private final ConfigTable config;
     private final DomainTable domains;
     private final NodeTable nodes;
     private final NodeHealthTable paths;
@@ -31,9 +33,11 @@ public final class Topology {
     private final CandidateIndex candidates;
     private final Replies replies;
     private final TopologyChangedEncoder topologyChanged = new TopologyChangedEncoder();
+    private final TopologyStableEncoder topologyStable = new TopologyStableEncoder();
 
     public Topology(final Tables tables, final CandidateIndex candidates, final Replies replies) {
         cluster = tables.cluster;
+        config = tables.config;
         domains = tables.domains;
         nodes = tables.nodes;
         paths = tables.nodeHealth;
@@ -120,10 +124,25 @@ public final class Topology {
                 .position(command.position())
                 .topologyVersion(cluster.topologyVersion())
                 .nodeMapVersion(cluster.nodeMapVersion());
-        final int length = MessageHeaderEncoder.ENCODED_LENGTH + topologyChanged.encodedLength();
-        command.sink().onEvent(Role.EXTENT_MANAGER, 0, replies.buffer(), 0, length);
-        command.sink().onEvent(Role.SERVICE_MANAGER, 0, replies.buffer(), 0, length);
-        command.sink().onEvent(Role.OPERATOR, 0, replies.buffer(), 0, length);
+        replies.announce(command, Role.EXTENT_MANAGER, topologyChanged.encodedLength());
+        replies.announce(command, Role.SERVICE_MANAGER, topologyChanged.encodedLength());
+        replies.announce(command, Role.OPERATOR, topologyChanged.encodedLength());
+    }
+
+    /** Announces that the topology has become stable, once. The state remembers that, because ticks can be far apart. */
+    public void onTick(final CommandContext command) {
+        if (!cluster.isTopologyStable(command.timestampMs(), config)) {
+            cluster.announcedStableVersion(0);
+        } else if (cluster.announcedStableVersion() != cluster.topologyVersion()) {
+            cluster.announcedStableVersion(cluster.topologyVersion());
+            topologyStable
+                    .wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
+                    .position(command.position())
+                    .topologyVersion(cluster.topologyVersion())
+                    .nodeMapVersion(cluster.nodeMapVersion());
+            replies.announce(command, Role.SERVICE_MANAGER, topologyStable.encodedLength());
+            replies.announce(command, Role.OPERATOR, topologyStable.encodedLength());
+        }
     }
 
     private int findOrCreate(final int level, final int parent, final PlaceNames names) {

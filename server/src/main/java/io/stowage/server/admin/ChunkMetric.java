@@ -20,13 +20,16 @@ public enum ChunkMetric {
     /** Slots. */
     SLOTS("slots_taken", "slots that repositions hold"),
     /** Reads. */
-    READS("reads_per_second", "reads, as reported by chunks"),
+    READS("reads_per_second", "reads by chunks whose load is known; absent if there is none"),
     /** Writes. */
-    WRITES("writes_per_second", "writes, as reported by chunks"),
+    WRITES("writes_per_second", "writes by chunks whose load is known; absent if there is none"),
     /** Bytes read. */
-    READ_BYTES("read_bytes_per_second", "bytes read, as reported by chunks"),
+    READ_BYTES("read_bytes_per_second", "bytes read by chunks whose load is known; absent if there is none"),
     /** Bytes written. */
-    WRITTEN_BYTES("written_bytes_per_second", "bytes written, as reported by chunks"),
+    WRITTEN_BYTES("written_bytes_per_second", "bytes written by chunks whose load is known; absent if there is none"),
+    /** Unknown load. */
+    LOAD_UNKNOWN("load_unknown", "chunks whose IOPS and bandwidth are not known: unresponsive, or not measuring them"),
+
     /** Health. */
     HEALTH("health", "chunks in each state of health", "health"),
     /** Isolation. */

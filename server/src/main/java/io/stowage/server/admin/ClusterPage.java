@@ -9,6 +9,8 @@ import io.stowage.client.blocking.DiskRow;
 import io.stowage.client.blocking.DrainRow;
 import io.stowage.client.blocking.EmRow;
 import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.IoLoad;
+import io.stowage.client.blocking.Licence;
 import io.stowage.client.blocking.PoolTiersRow;
 import io.stowage.client.blocking.PrefetchRow;
 import io.stowage.client.blocking.RecoveryRow;
@@ -33,6 +35,7 @@ import io.stowage.server.health.Figures;
 import io.stowage.server.health.Finding;
 import io.stowage.server.health.HealthCode;
 import io.stowage.server.health.Level;
+import io.stowage.server.health.LicenceLimit;
 import io.stowage.server.health.Missing;
 import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
@@ -61,7 +64,8 @@ final class ClusterPage {
     private final MetricPage page;
 
     ClusterPage(final BlockingQueries state, final MetricPage page) {
-        this.state = state;
+        // The same queries as those of the findings, so that the pools are measured once.
+        this.state = state.ignoringLicence();
         this.page = page;
     }
 
@@ -86,15 +90,23 @@ final class ClusterPage {
         page.add(Metrics.CUT_OFF_NODES, steering.nodesBehindUplinks());
         page.add(Metrics.LEVEL, state.rules().level());
         page.add(Metrics.REPORTS_OWED, state.emsThatOweReports().size());
+        final Licence licence = state.licence();
+        page.add(
+                Metrics.LICENCE_LEFT,
+                licence.expiryMs() == 0
+                        ? Double.POSITIVE_INFINITY
+                        : (licence.expiryMs() - status.timeMs()) / MS_PER_SECOND);
+        LicenceLimit.of(licence).forEach(limit -> page.add(Metrics.LICENCE_USED, limit.share(), limit.resource()));
     }
 
     /** What pools could take and rebuild. */
     void addPools() {
+        final boolean isRefused = state.licence().isExpiredAt(state.status().timeMs());
         final Iterator<UsableRoomRow> usable = state.usableRoom().iterator();
         for (final HeadroomRow row : state.headroom()) {
             final String pool = row.name();
             final String tier = lower(row.tier());
-            page.add(Metrics.POOL_NEW, row.newBytes(), pool, tier);
+            page.add(Metrics.POOL_NEW, isRefused ? 0 : row.newBytes(), pool, tier);
             page.add(Metrics.POOL_KEPT, row.keptBytes(), pool, tier);
             page.add(Metrics.POOL_STRANDED, usable.next().strandedBytes(), pool, tier);
             page.add(Metrics.POOL_LOSABLE, row.losableChunks(), pool, tier, "chunk");
@@ -291,10 +303,14 @@ final class ClusterPage {
             add(ChunkMetric.SCORE_LOST, 0);
             add(ChunkMetric.REMOVING, row.adminState() == AdminState.REMOVING ? 1 : 0);
             add(ChunkMetric.SLOTS, row.slots());
-            add(ChunkMetric.READS, row.readIops());
-            add(ChunkMetric.WRITES, row.writeIops());
-            add(ChunkMetric.READ_BYTES, row.readBytesPerSecond());
-            add(ChunkMetric.WRITTEN_BYTES, row.writeBytesPerSecond());
+            final IoLoad load = IoLoad.of(row);
+            add(ChunkMetric.LOAD_UNKNOWN, load.unknownChunks());
+            if (load.isKnown()) {
+                add(ChunkMetric.READS, load.readIops());
+                add(ChunkMetric.WRITES, load.writeIops());
+                add(ChunkMetric.READ_BYTES, load.readBytesPerSecond());
+                add(ChunkMetric.WRITTEN_BYTES, load.writeBytesPerSecond());
+            }
             add(ChunkMetric.RUNNING, row.running());
         }
 

@@ -147,6 +147,13 @@ public final class Metrics {
             "pool",
             "tier",
             "move");
+    static final Metric LICENCE_LEFT = cluster(
+            "stowage_licence_remaining_seconds",
+            "time until the licence expires: negative afterwards, and +Inf if it never does");
+    static final Metric LICENCE_USED = cluster(
+            "stowage_licence_used_ratio",
+            "share in use of the licensed `nodes`, `chunks` and raw `capacity`; 0 without a limit",
+            "resource");
     static final Metric STOP_LOCK_LEFT =
             cluster("stowage_stop_lock_remaining_seconds", "time until the stop lock expires; 0 while it is free");
     static final Metric STOP_LOCK_NODES =

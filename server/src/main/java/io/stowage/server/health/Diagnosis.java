@@ -50,6 +50,7 @@ public record Diagnosis(List<Finding> findings) {
                     List.of()));
         }
         RestoreFindings.add(findings, seen);
+        LicenceFindings.add(findings, seen);
         addTroubles(findings, seen);
         DoorFindings.addLockouts(findings, seen.troubles());
         CredentialFindings.add(findings, seen.troubles());

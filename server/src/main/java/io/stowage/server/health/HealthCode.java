@@ -262,6 +262,29 @@ public enum HealthCode {
             "The network works within some racks, but other racks can barely reach them.",
             "check the uplinks of these racks",
             Level.WARN),
+    /** The licence expires soon. */
+    LICENCE_EXPIRING(
+            "The licence expires within 30 days.",
+            "renew it in the service manager, or run 'stowage licence set --expires DATE'",
+            Level.WARN),
+
+    /** The licence has expired. */
+    LICENCE_EXPIRED(
+            "The licence has expired. New data, nodes and chunks are refused; rebuilds and moves continue.",
+            "renew it in the service manager, or run 'stowage licence set --expires DATE'",
+            Level.ERROR),
+
+    /** A limit of the licence is near. */
+    LICENCE_NEARLY_FULL(
+            "At least 90 % of the licensed nodes, chunks or raw capacity are in use.",
+            "extend the licence before you add hardware; 'stowage licence show' lists its limits", Level.WARN),
+
+    /** A limit of the licence is reached. */
+    LICENCE_FULL(
+            "All licensed nodes, chunks or raw capacity are in use, or chunks report capacity that the licence does not cover. Further hardware is refused or stays unused, even as a replacement.",
+            "extend the licence in the service manager or with 'stowage licence set', or remove nodes and chunks that are no longer needed",
+            Level.WARN),
+
     /** Little room. */
     POOL_NEARLY_FULL(
             "A tier of a pool is 85 % full, measured against its usable space or, if it holds thin data, its thin limits.",

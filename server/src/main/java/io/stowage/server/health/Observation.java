@@ -6,6 +6,7 @@ import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.blocking.DiskRow;
 import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.Licence;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.ObstacleRow;
 import io.stowage.client.blocking.RecoveryRow;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status       of the cluster.
  * @param clockApartMs how far its time is from this machine's, at least.
- * @param headroom     of each tier of each pool.
+ * @param licence      and its use.
+ * @param headroom     of each tier of each pool, as if the licence had not expired.
  * @param losses       the worst one of each; none where the server is too old to tell.
  * @param troubles     that chunks and extent managers cannot settle by themselves.
  * @param members      as they answer themselves; none of a server that stands alone.
@@ -36,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param holdings     of extent managers, and of chunks that are lost or being removed.
  * @param extent       that a chunk must be able to take.
  * @param areNodesApart whether {@code MIN_SPREAD} is {@code NODE}.
- * @param usable       extents that still fit into each tier of each pool.
+ * @param usable       extents that still fit into each tier of each pool, as if the licence had not expired.
  * @param thin         tiers of pools that take less thin data than thick.
  * @param moves        of balance and drains.
  * @param safety       what the data survives.
@@ -47,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 public record Observation(
         ClusterStatus status,
         long clockApartMs,
+        Licence licence,
         List<HeadroomRow> headroom,
         List<LossRow> losses,
         List<SilentChunk> silent,
@@ -67,7 +70,8 @@ public record Observation(
         List<DiskRow> ailing,
         Fleet fleet) {
     /** Reads the state; it does not know which members run, so their answers are given. */
-    public static Observation of(final BlockingQueries state, final List<MemberAnswer> members) {
+    public static Observation of(final BlockingQueries server, final List<MemberAnswer> members) {
+        final BlockingQueries state = server.ignoringLicence();
         final long askedMs = System.currentTimeMillis();
         final ClusterStatus status = state.status();
         final long apartMs = Math.max(askedMs - status.timeMs(), status.timeMs() - System.currentTimeMillis());
@@ -93,6 +97,7 @@ public record Observation(
         return new Observation(
                 status,
                 apartMs,
+                state.licence(),
                 headroom,
                 losses,
                 status.disconnected() == 0 ? List.of() : state.silentChunks(),
@@ -137,6 +142,11 @@ public record Observation(
                                         && row.extentsOfTwo() == 0));
     }
 
+    /** Whether new data is refused, whatever {@link #headroom} and {@link #usable} say. */
+    public boolean isLicenceExpired() {
+        return licence.isExpiredAt(status.timeMs());
+    }
+
     /** Whether some chunk is DISCONNECTED or LOST. */
     public boolean hasUnreachableChunks() {
         return status.lost() + status.disconnected() > 0;
@@ -171,6 +181,7 @@ public record Observation(
                 : new Observation(
                         status,
                         clockApartMs,
+                        licence,
                         headroom,
                         losses,
                         silent,

@@ -136,7 +136,8 @@ public final class RequestScreen {
                     speaker.role().value(),
                     command.roleRaw());
         }
-        if (!authorisation.maySend(speaker.role(), templateId)) {
+        if (!authorisation.maySend(speaker.role(), templateId)
+                || RulesLevel.ofPermission(speaker.role(), templateId) > level.getAsInt()) {
             return refuse(ResultCode.NOT_AUTHORISED, Reason.NONE, 0, templateId);
         }
         if (authorisation.lacksMembers(templateId)) {

@@ -5,6 +5,7 @@ import io.stowage.codecs.ChunkFramesDecoder;
 import io.stowage.codecs.DiskGoneDecoder;
 import io.stowage.codecs.FindPeersDecoder;
 import io.stowage.codecs.KeepAliveDecoder;
+import io.stowage.codecs.MaintenanceDecoder;
 import io.stowage.codecs.MemberControlDecoder;
 import io.stowage.codecs.MemberCredentialStatusDecoder;
 import io.stowage.codecs.MemberStateHashDecoder;
@@ -28,7 +29,7 @@ import java.util.function.IntPredicate;
  * <tr><th>role</th><th>commands</th><th>queries</th></tr>
  * <tr><td>EXTENT_MANAGER</td><td>ConnectEm, EmHeartbeat, everything about space, ReportSpread, CheckStop without the lock</td><td>all</td></tr>
  * <tr><td>CHUNK</td><td>RegisterNode, RegisterChunk, KeepAlive, DiskGone, FindPeers</td><td>none</td></tr>
- * <tr><td>SERVICE_MANAGER</td><td>SetLicence, CheckStop without the lock; SetMemberList, in a cluster</td><td>all</td></tr>
+ * <tr><td>SERVICE_MANAGER</td><td>RegisterNode, Maintenance, SetLicence, CheckStop without the lock; SetMemberList, in a cluster</td><td>all</td></tr>
  * <tr><td>OPERATOR</td><td>everything but the extent managers' and chunks' own; these too, where the server allows the
  * operator to act for others; MemberControl and SetMemberList, in a cluster</td><td>all</td></tr>
  * <tr><td>MEMBER</td><td>MemberStateHash, RaiseMembers, ChunkFrames, MemberCredentialStatus, in a cluster</td><td>none</td></tr>
@@ -47,7 +48,12 @@ public final class Authorisation {
         FindPeersDecoder.TEMPLATE_ID
     };
 
-    private static final int[] OF_SERVICE_MANAGERS = {SetLicenceDecoder.TEMPLATE_ID, SetMemberListDecoder.TEMPLATE_ID};
+    private static final int[] OF_SERVICE_MANAGERS = {
+        RegisterNodeDecoder.TEMPLATE_ID,
+        MaintenanceDecoder.TEMPLATE_ID,
+        SetLicenceDecoder.TEMPLATE_ID,
+        SetMemberListDecoder.TEMPLATE_ID
+    };
 
     /** Whatever is not the business of somebody else. */
     private static final int[] OF_OPERATORS = of(templateId -> Templates.isCommand(templateId)

@@ -32,7 +32,7 @@ class AuthorisationTest {
 
     @Test
     void shouldLetTheServiceManagerSendItsOwn() {
-        assertThat(commandsOf(Role.SERVICE_MANAGER, true)).containsExactly(84, 85, 88);
+        assertThat(commandsOf(Role.SERVICE_MANAGER, true)).containsExactly(20, 23, 84, 85, 88);
     }
 
     @Test

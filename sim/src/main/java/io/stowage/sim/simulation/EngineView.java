@@ -206,12 +206,12 @@ final class EngineView {
         return chunks;
     }
 
-    /** What new data may still take. */
+    /** What new data may still take, if the licence allows it. */
     List<HeadroomRow> headroom() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final HeadroomQueryEncoder encoder = Blank.message(new HeadroomQueryEncoder(), buffer, messageHeader);
         address(encoder.header());
-        encoder.after(0).pageSize(0);
+        encoder.after(0).pageSize(0).ignoreLicence(BooleanType.TRUE);
         final DirectBuffer reply = ask(buffer, encoder.encodedLength());
         final List<HeadroomRow> rows = new ArrayList<>();
         for (final HeadroomReplyDecoder.RowsDecoder row : new HeadroomReplyDecoder()

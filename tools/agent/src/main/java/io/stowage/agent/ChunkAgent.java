@@ -307,15 +307,14 @@ public final class ChunkAgent implements AutoCloseable {
                     site = site.withCapacity(measured.capacityBytes());
                     onChange.accept(site);
                 }
-                activity.look(measured.fileSystem().deviceNumber(), System.nanoTime());
-                measurement
-                        .tier(site.tier(), measured.capacityBytes(), 0, measured.thinUsedBytes(), 0)
-                        .load(
-                                activity.readsPerSecond(),
-                                activity.writesPerSecond(),
-                                activity.readBytesPerSecond(),
-                                activity.writtenBytesPerSecond());
-                diskMeters.tell(measurement, site, measured.fileSystem());
+                measurement.tier(site.tier(), measured.capacityBytes(), 0, measured.thinUsedBytes(), 0);
+                activity.look(
+                                DiskActivity.countersOf(measured.fileSystem().deviceNumber()),
+                                measured.sharers(),
+                                System.nanoTime())
+                        .ifPresent(load ->
+                                measurement.load(load.reads(), load.writes(), load.readBytes(), load.writtenBytes()));
+                diskMeters.tell(measurement, site, measured);
                 link.accept(measurement);
                 trouble("");
             }

@@ -3,6 +3,7 @@ package io.stowage.agent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** How busy a block device is, from the kernel's counters ({@code Documentation/block/stat.rst}) between two looks. */
 final class DiskActivity {
@@ -20,19 +21,27 @@ final class DiskActivity {
 
     private long[] counters = new long[0];
     private long lookedNs;
-    private long[] perSecond = new long[WRITTEN_SECTORS + 1];
+    private final long[] perSecond = new long[WRITTEN_SECTORS + 1];
+
+    /** Per second. */
+    record Load(long reads, long writes, long readBytes, long writtenBytes) {}
 
     DiskActivity() {}
 
-    /** Looks again; a device without counters, as of a network file system, shows no activity. */
-    void look(final String deviceNumber, final long nowNs) {
-        final long[] current = read(Path.of("/sys/dev/block", deviceNumber, "stat"));
-        if (current.length <= WRITTEN_SECTORS) {
-            counters = new long[0];
-            perSecond = new long[WRITTEN_SECTORS + 1];
-            return;
-        }
-        if (counters.length == current.length && nowNs > lookedNs) {
+    /** The kernel's counters of a device. */
+    static Path countersOf(final String deviceNumber) {
+        return Path.of("/sys/dev/block", deviceNumber, "stat");
+    }
+
+    /**
+     * Reads the counters, and returns one chunk's load since the last call. It is not known at the first call, or without counters, as on a network file system.
+     *
+     * @param sharers the chunks on the device. Each gets an equal share, so that sums count the device once.
+     */
+    Optional<Load> look(final Path stat, final int sharers, final long nowNs) {
+        final long[] current = read(stat);
+        final boolean isKnown = current.length > WRITTEN_SECTORS && counters.length == current.length;
+        if (isKnown && nowNs > lookedNs) {
             final double seconds = (nowNs - lookedNs) / NS_PER_SECOND;
             for (int i = 0; i <= WRITTEN_SECTORS; i++) {
                 final long rate = Math.round(Math.max(0, current[i] - counters[i]) / seconds);
@@ -41,6 +50,13 @@ final class DiskActivity {
         }
         counters = current;
         lookedNs = nowNs;
+        return isKnown
+                ? Optional.of(new Load(
+                        perSecond[READS] / sharers,
+                        perSecond[WRITES] / sharers,
+                        perSecond[READ_SECTORS] * SECTOR_BYTES / sharers,
+                        perSecond[WRITTEN_SECTORS] * SECTOR_BYTES / sharers))
+                : Optional.empty();
     }
 
     /** The rate that was told before, while the new one is within a quarter of it: each change makes a keepalive an entry of the server's log. */
@@ -49,22 +65,6 @@ final class DiskActivity {
             return 0;
         }
         return 4 * Math.abs(rate - told) <= told ? told : rate;
-    }
-
-    long readsPerSecond() {
-        return perSecond[READS];
-    }
-
-    long writesPerSecond() {
-        return perSecond[WRITES];
-    }
-
-    long readBytesPerSecond() {
-        return perSecond[READ_SECTORS] * SECTOR_BYTES;
-    }
-
-    long writtenBytesPerSecond() {
-        return perSecond[WRITTEN_SECTORS] * SECTOR_BYTES;
     }
 
     private static long[] read(final Path stat) {

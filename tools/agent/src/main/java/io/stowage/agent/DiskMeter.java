@@ -73,13 +73,15 @@ final class DiskMeter {
     }
 
     /** Tells what was measured last; the file is read from now on. */
-    void tell(final ChunkMeasurement measurement, final Path fileThere) {
+    void tell(final ChunkMeasurement measurement, final Path fileThere, final int sharers) {
         file = fileThere;
         askedNs = System.nanoTime();
         measurement.ioErrors(timer.hasIoErrors());
         final Disk known = disk;
         if (known != null) {
-            known.tell(measurement, timer.micros());
+            // The server compares latencies at a similar load, and chunks that share a disk report only a part of its
+            // load.
+            new Disk(known.name(), known.model() + sharers - 1, known.smart()).tell(measurement, timer.micros());
         }
     }
 

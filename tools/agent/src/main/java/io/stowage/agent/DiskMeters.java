@@ -12,11 +12,12 @@ final class DiskMeters implements AutoCloseable {
     private final Map<String, DiskMeter> meters = new HashMap<>();
 
     /** Tells of the disk of a chunk. */
-    void tell(final ChunkMeasurement measurement, final ChunkSite site, final FileSystemReport fileSystem) {
+    void tell(final ChunkMeasurement measurement, final ChunkSite site, final SiteMeter.Measured measured) {
+        final FileSystemReport fileSystem = measured.fileSystem();
         final Path file = site.directory().resolve(ChunkIdentity.FILE);
         meters.values().removeIf(DiskMeter::hasEnded);
         meters.computeIfAbsent(SitePlanner.identity(fileSystem), absent -> new DiskMeter(fileSystem, file))
-                .tell(measurement, file);
+                .tell(measurement, file, measured.sharers());
     }
 
     /** The disk of a chunk is gone: the next one may get its device's number. */

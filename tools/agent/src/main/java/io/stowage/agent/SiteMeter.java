@@ -42,8 +42,9 @@ final class SiteMeter {
      * @param fileSystem    of the chunk.
      * @param capacityBytes that the chunk may promise.
      * @param thinUsedBytes of its thin segments' files.
+     * @param sharers       the chunks on its file system, itself included.
      */
-    record Measured(FileSystemReport fileSystem, long capacityBytes, long thinUsedBytes) {}
+    record Measured(FileSystemReport fileSystem, long capacityBytes, long thinUsedBytes, int sharers) {}
 
     /** Measures one of the chunks of this node; all of them are asked where they lie. */
     Reading<Measured> measure(final ChunkSite site, final List<ChunkSite> all) {
@@ -74,7 +75,8 @@ final class SiteMeter {
         return new Measured(
                 report,
                 promise(space.availableBytes(), ownBytes, sharers, site.capacityBytes()),
-                usedBytes(site.directory().resolve("thin"), THIN_BLOCK));
+                usedBytes(site.directory().resolve("thin"), THIN_BLOCK),
+                sharers);
     }
 
     /** Where another chunk was found when it was measured last; asked only the first time. */

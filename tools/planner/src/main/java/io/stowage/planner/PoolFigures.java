@@ -51,7 +51,7 @@ record PoolFigures(
         final Map<List<Object>, List<SpaceRow>> rowsByPoolAndTier = queries.space().stream()
                 .filter(row -> row.capacity() > 0)
                 .collect(Collectors.groupingBy(row -> List.of(fleet.poolOf(row.chunk()), row.tier())));
-        final List<HeadroomRow> rooms = queries.headroom();
+        final List<HeadroomRow> rooms = queries.ignoringLicence().headroom();
         final List<LossRow> losses = queries.worstLosses();
         final boolean areNodesApart = MinSpread.isNode(queries.config());
         final List<PoolFigures> pools = new ArrayList<>();

@@ -4,6 +4,7 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.Licence;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.PoolRow;
 import io.stowage.client.blocking.RulesStatus;
@@ -22,6 +23,7 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.LicenceLimit;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -75,6 +77,7 @@ public final class StateCopy {
     public static Sandbox ofEngine(final Engine engine) {
         final Sandbox sandbox = new Sandbox(new LocalEngine(engine, engine.timestampMs()));
         noteLevel(engine.level(), sandbox.notes());
+        noteLicence(sandbox.queries(), sandbox.notes());
         sandbox.reported(DataSafety.of(sandbox.queries()));
         for (int level = engine.level() + 1; level <= RulesLevel.NEWEST; level++) {
             sandbox.local().raiseLevel(level);
@@ -88,10 +91,12 @@ public final class StateCopy {
      */
     public static Sandbox ofServer(final BlockingQueries server) {
         final StateCopy copy = new StateCopy(server, Set.of(), Map.of());
-        final List<HeadroomRow> rooms = copy.tellsWidths() ? server.headroom() : List.of();
+        final List<HeadroomRow> rooms =
+                copy.tellsWidths() ? server.ignoringLicence().headroom() : List.of();
         final Sandbox sandbox = copy.build(0);
         sandbox.reported(DataSafety.of(server));
         copy.note(sandbox.notes());
+        noteLicence(server, sandbox.notes());
         copy.noteOtherRoom(rooms, sandbox);
         return sandbox;
     }
@@ -243,6 +248,17 @@ public final class StateCopy {
                                     + Text.bytes(room.newBytes()) + ", and the copy " + Text.bytes(copied.newBytes())
                                     + '.'));
         }
+    }
+
+    /** A plan is about hardware, and assumes a licence that covers it. */
+    private static void noteLicence(final BlockingQueries state, final List<String> notes) {
+        final Licence licence = state.licence();
+        if (licence.isExpiredAt(state.status().timeMs())) {
+            notes.add("The licence has expired, so no new data fits now. The plan assumes that it is renewed.");
+        }
+        LicenceLimit.of(licence).stream()
+                .filter(limit -> limit.limit() != 0)
+                .forEach(limit -> notes.add("The plan ignores the licence, of which " + limit.text() + " are in use."));
     }
 
     private static void noteLevel(final int level, final List<String> notes) {

@@ -2,6 +2,7 @@ package io.stowage.tools.chunk;
 
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.IoLoad;
 import io.stowage.client.blocking.PeerRow;
 import io.stowage.client.blocking.SilentChunk;
 import io.stowage.client.blocking.SpaceRow;
@@ -19,6 +20,7 @@ import io.stowage.tools.cli.Listing;
 import io.stowage.tools.connect.ListCommand;
 import io.stowage.tools.connect.Named;
 import io.stowage.tools.connect.TableCommand;
+import io.stowage.tools.load.LoadText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -173,11 +175,13 @@ public final class ChunkLists {
             json.put("removal", removal.json());
             final DiskLines health = DiskLines.of(operator, fleet, each -> each == chunk);
             json.put("diskHealth", health.json());
+            final IoLoad load = operator.load().byChunk().getOrDefault(chunk, IoLoad.NONE);
+            json.put("load", LoadText.json(load));
             final Listing<ChunkRow> state = listing(List.of(found), fleet, loads, operator);
             return Page.of(
                     json,
-                    look -> state.text(look) + "\n\n" + space(spaceRows, fleet).text(look) + "\n\nRemoval: "
-                            + removal.text() + health.text());
+                    look -> state.text(look) + "\n\n" + space(spaceRows, fleet).text(look) + "\n\nLoad: "
+                            + LoadText.line(load) + "\nRemoval: " + removal.text() + health.text());
         }
     }
 

@@ -2,6 +2,7 @@ package io.stowage.tools.node;
 
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.IoLoad;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.codecs.Health;
 import io.stowage.common.status.Usage;
@@ -14,6 +15,7 @@ import io.stowage.tools.chunk.ChunkLoads;
 import io.stowage.tools.chunk.DiskLines;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Listing;
+import io.stowage.tools.load.LoadText;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -53,6 +55,8 @@ final class NodePage {
         json.put("disks", disks.json());
         final DiskLines health = DiskLines.of(operator, fleet, chunk -> fleet.nodeOf(chunk) == node.node());
         json.put("diskHealth", health.json());
+        final IoLoad load = operator.load().byNode().getOrDefault(node.node(), IoLoad.NONE);
+        json.put("load", LoadText.json(load));
 
         final List<String> lines = new ArrayList<>();
         lines.add(
@@ -74,6 +78,7 @@ final class NodePage {
         if (chunks.stream().anyMatch(chunk -> chunk.performanceBytes() > 0)) {
             lines.add("perform.  " + room(chunks, ChunkRow::performanceBytes, ChunkRow::performanceAllocated));
         }
+        lines.add("load      " + LoadText.line(load));
         return Page.of(json, look -> String.join("\n", lines) + "\n\n" + disks.text(look) + health.text());
     }
 

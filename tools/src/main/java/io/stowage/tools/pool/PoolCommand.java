@@ -31,7 +31,7 @@ public final class PoolCommand extends Group {
     static final class ListPools extends TableCommand {
         @Override
         protected Listing<?> listing(final BlockingOperator operator) {
-            final List<HeadroomRow> headroom = operator.headroom();
+            final List<HeadroomRow> headroom = operator.ignoringLicence().headroom();
             final DataSafety safety = DataSafety.of(operator, headroom);
             return PoolList.of(Fleet.of(operator), headroom, safety, TierState.of(operator, safety));
         }

@@ -82,7 +82,7 @@ public final class BalancePreview {
 
     public static Page of(final BlockingQueries state, final boolean listsAll) {
         final Fleet fleet = Fleet.of(state);
-        final List<HeadroomRow> headroom = state.headroom();
+        final List<HeadroomRow> headroom = state.ignoringLicence().headroom();
         final List<LossRow> losses = state.worstLosses();
         final DataSafety safety = DataSafety.of(state, headroom);
         final List<BalancePreview> pools = state.moves().balance().pools().stream()

@@ -60,7 +60,8 @@ final class LiveView {
             return;
         }
         final ClusterStatus status = operator.status();
-        final Fill fill = Fill.of(operator.headroom(), Fleet.of(operator), row -> row.tier() == Tier.CAPACITY);
+        final Fill fill =
+                Fill.of(operator.ignoringLicence().headroom(), Fleet.of(operator), row -> row.tier() == Tier.CAPACITY);
         if (terminal.isScreen()) {
             terminal.clear();
             page(status, fill, elapsedSeconds);

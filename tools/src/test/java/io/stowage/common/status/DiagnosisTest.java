@@ -6,6 +6,7 @@ import io.stowage.client.MemberAnswer;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.Licence;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.ObstacleRow;
@@ -68,6 +69,7 @@ class DiagnosisTest {
             return Diagnosis.of(new Observation(
                     status,
                     clockApartMs,
+                    Licence.UNLIMITED,
                     headroom,
                     losses,
                     silent,

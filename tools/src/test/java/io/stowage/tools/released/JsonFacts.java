@@ -35,6 +35,9 @@ final class JsonFacts {
             em show               | SERVER 1000
             em slots              | SERVER
             recover status        | SERVER
+            load                  | SERVER --by node
+            licence set           | SERVER --nodes 1000
+            licence show          | SERVER
             rebalance status      | SERVER
             rebalance preview     | SERVER
             config set            | SERVER HIGH_WATER_PPM 80%

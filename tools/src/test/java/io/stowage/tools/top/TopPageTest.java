@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.Licence;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.codecs.AdminState;
@@ -36,6 +37,7 @@ class TopPageTest {
             new Observation(
                     status(0, 0, 0),
                     0,
+                    Licence.UNLIMITED,
                     List.of(),
                     List.of(),
                     List.of(),

@@ -16,6 +16,9 @@ public record FreeSpace(String amount, String redundancy) {
     static final FreeSpace NONE = new FreeSpace("none", "");
 
     static FreeSpace of(final HeadroomRow row, final Observation seen) {
+        if (seen.isLicenceExpired()) {
+            return new FreeSpace("none", "until the licence is renewed");
+        }
         if (!seen.emsThatOweReports().isEmpty()) {
             return new FreeSpace("not known", "until all extent managers have reported");
         }
@@ -30,6 +33,11 @@ public record FreeSpace(String amount, String redundancy) {
                         userData(row, fit.extentsOfThree(), 3, extentBytes),
                         "at 3 replicas, or " + userData(row, fit.extentsOfTwo(), 2, extentBytes) + " at 2"))
                 .orElse(new FreeSpace("not known", "as user data: the server is too old"));
+    }
+
+    /** The raw free space while the licence is expired. */
+    static String afterRenewal(final HeadroomRow row) {
+        return "the licence has expired; after its renewal, new data may take " + Text.bytes(row.newBytes()) + " raw";
     }
 
     private static String userData(

@@ -72,8 +72,13 @@ public final class Glance {
         final boolean isRefusing =
                 ServerDisk.full(seen).filter(ServerDisk::refusesCommands).isPresent();
         final Optional<PoolSafety> safety = seen.safety().pool(row.pool(), row.tier());
-        final List<String> room = new ArrayList<>(List.of(isRefusing ? StatusPage.REFUSING : PoolRoom.taken(row)));
-        seen.thinRoom(row).ifPresent(thin -> room.add("but " + thin.taken() + ": " + thin.why()));
+        final List<String> room = new ArrayList<>();
+        if (seen.isLicenceExpired()) {
+            room.add(FreeSpace.afterRenewal(row));
+        } else {
+            room.add(isRefusing ? StatusPage.REFUSING : PoolRoom.taken(row));
+            seen.thinRoom(row).ifPresent(thin -> room.add("but " + thin.taken() + ": " + thin.why()));
+        }
         room.add(fill.usable());
         room.add(fill.raw());
         return Json.object(

@@ -70,7 +70,7 @@ public final class PoolWithout {
         final List<ChunkRow> gone =
                 chunks.stream().map(chunk -> FleetSearch.chunk(fleet, chunk)).toList();
         final List<String> warnings = new ArrayList<>();
-        for (final HeadroomRow room : operator.headroom()) {
+        for (final HeadroomRow room : operator.ignoringLicence().headroom()) {
             final WorstLoss loss =
                     WorstLoss.of(room, operator.worstLosses(), fleet, MinSpread.isNode(operator.config()));
             final boolean isTouched =

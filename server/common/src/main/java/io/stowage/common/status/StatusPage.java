@@ -44,8 +44,8 @@ public final class StatusPage {
 
     public static Page page(final BlockingQueries operator, final Observation seen) {
         final ClusterStatus status = seen.status();
-        final List<HeadroomRow> headroom = seen.headroom();
-        final List<UsableRoomRow> usable = operator.usableRoom();
+        final List<HeadroomRow> headroom = seen.isLicenceExpired() ? operator.headroom() : seen.headroom();
+        final List<UsableRoomRow> usable = seen.isLicenceExpired() ? operator.usableRoom() : seen.usable();
         final RulesStatus rules = operator.rules();
         final Diagnosis diagnosis = Diagnosis.of(seen);
         final int maintained = status.isolated() == 0
@@ -164,6 +164,10 @@ public final class StatusPage {
             final HeadroomRow row = headroom.get(i);
             lines.add("free      " + label(row.name(), row.tier(), headroom.size())
                     + FreeSpace.of(row, seen).text());
+            if (seen.isLicenceExpired()) {
+                lines.add(indent + FreeSpace.afterRenewal(row));
+                continue;
+            }
             lines.add(indent + HeadroomWords.rawFree(row, seen.worstLoss(row)));
             seen.thinRoom(row).ifPresent(thin -> lines.add(indent + "but " + thin.taken() + ": " + thin.why()));
             if (i < stranded.size() && !stranded.get(i).isEmpty()) {

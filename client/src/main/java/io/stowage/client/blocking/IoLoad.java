@@ -1,0 +1,79 @@
+package io.stowage.client.blocking;
+
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.ChunksReplyDecoder;
+import io.stowage.codecs.Health;
+
+/**
+ * The I/O load of one chunk, or the sum of several. A chunk's load is not known while it is unresponsive, or if it does not measure it; such a chunk adds
+ * nothing. Check {@link #isKnown()} before showing the figures.
+ *
+ * @param readIops            reads per second.
+ * @param writeIops           writes per second.
+ * @param readBytesPerSecond  read bandwidth.
+ * @param writeBytesPerSecond write bandwidth.
+ * @param chunks              the number of chunks.
+ * @param unknownChunks       how many of them have no known load; the figures are a lower bound unless this is 0.
+ */
+public record IoLoad(
+        long readIops,
+        long writeIops,
+        long readBytesPerSecond,
+        long writeBytesPerSecond,
+        int chunks,
+        int unknownChunks) {
+    /** The load of no chunks. */
+    public static final IoLoad NONE = new IoLoad(0, 0, 0, 0, 0, 0);
+
+    private static final IoLoad UNKNOWN = new IoLoad(0, 0, 0, 0, 1, 1);
+
+    /**
+     * Reads the load of a chunk.
+     *
+     * @param row a row of a chunk listing, from a server of any version.
+     * @return its load.
+     */
+    public static IoLoad of(final ChunksReplyDecoder.RowsDecoder row) {
+        final IoLoad load = new IoLoad(
+                row.readIops(),
+                row.writeIops(),
+                saturated(row.readBytesPerSecond()),
+                saturated(row.writeBytesPerSecond()),
+                1,
+                0);
+        if (row.loadKnown() != BooleanType.NULL_VAL) {
+            return row.loadKnown() == BooleanType.TRUE ? load : UNKNOWN;
+        }
+        // A server before version 0.4 sends the last figures, however old. Version 0.1 sends none.
+        return (row.health() == Health.HEALTHY || row.health() == Health.WARNING)
+                        && row.readIops() != ChunksReplyDecoder.RowsDecoder.readIopsNullValue()
+                        && (load.readIops | load.writeIops | load.readBytesPerSecond | load.writeBytesPerSecond) != 0
+                ? load
+                : UNKNOWN;
+    }
+
+    /** {@return false if there are chunks, and the load of none of them is known} */
+    public boolean isKnown() {
+        return chunks == 0 || unknownChunks < chunks;
+    }
+
+    /**
+     * Adds two loads.
+     *
+     * @param other the load of other chunks.
+     * @return the sum.
+     */
+    public IoLoad plus(final IoLoad other) {
+        return new IoLoad(
+                readIops + other.readIops,
+                writeIops + other.writeIops,
+                saturated(readBytesPerSecond + other.readBytesPerSecond),
+                saturated(writeBytesPerSecond + other.writeBytesPerSecond),
+                chunks + other.chunks,
+                unknownChunks + other.unknownChunks);
+    }
+
+    private static long saturated(final long unsigned) {
+        return unsigned < 0 ? Long.MAX_VALUE : unsigned;
+    }
+}
