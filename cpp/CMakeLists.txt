@@ -7,7 +7,9 @@ include(GNUInstallDirs)
 add_library(
   stowage STATIC
   src/chunk_client.cpp
+  src/chunk_driver.cpp
   src/chunk_frames.cpp
+  src/chunk_identity.cpp
   src/chunk_protocol.cpp
   src/datagram_seal.cpp
   src/datagram_socket.cpp
@@ -15,9 +17,11 @@ add_library(
   src/handshake.cpp
   src/ip_address.cpp
   src/lookup.cpp
+  src/path_watch.cpp
   src/secrets_file.cpp
   src/session.cpp
-  src/sha256.cpp)
+  src/sha256.cpp
+  src/uuid.cpp)
 add_library(Stowage::stowage ALIAS stowage)
 find_package(Threads REQUIRED)
 target_link_libraries(stowage PRIVATE Threads::Threads)
@@ -32,6 +36,7 @@ find_package(OpenSSL 1.1.1)
 if(OpenSSL_FOUND)
   add_library(
     stowage_extent_manager STATIC
+    src/extent/chunk_pages.cpp
     src/extent/copies.cpp
     src/extent/core_requests.cpp
     src/extent/core_session.cpp
@@ -43,6 +48,14 @@ if(OpenSSL_FOUND)
     src/extent/replies.cpp
     src/extent/reports.cpp
     src/extent/reposition_queue.cpp
+    src/extent/spread/extent_index.cpp
+    src/extent/spread/extent_records.cpp
+    src/extent/spread/extent_spread.cpp
+    src/extent/spread/fleet_view.cpp
+    src/extent/spread/goal_picker.cpp
+    src/extent/spread/spread_census.cpp
+    src/extent/spread/spread_monitor.cpp
+    src/extent/spread/spread_publisher.cpp
     src/tls/extent_manager_client.cpp
     src/tls/framed_stream.cpp
     src/tls/tls_session.cpp
@@ -99,18 +112,24 @@ if(BUILD_TESTING)
   add_stowage_test(
     stowage_test
     test/chunk_client_test.cpp
+    test/chunk_identity_test.cpp
     test/datagram_seal_test.cpp
     test/fake_names.cpp
     test/fake_server.cpp
+    test/path_watch_test.cpp
     test/secrets_file_test.cpp
     test/sha256_test.cpp)
   target_link_libraries(stowage_test PRIVATE stowage ${CMAKE_DL_LIBS})
 
+  # The Java tests compare the puppets with their SDK.
+  add_executable(chunk_puppet test/chunk_puppet.cpp)
+  target_link_libraries(chunk_puppet PRIVATE stowage)
+  target_compile_options(chunk_puppet PRIVATE ${strict})
+
   if(OpenSSL_FOUND)
-    add_stowage_test(extent_manager_test test/extent_manager_client_test.cpp test/fake_tls_server.cpp)
+    add_stowage_test(extent_manager_test test/extent_index_test.cpp test/extent_manager_client_test.cpp test/fake_tls_server.cpp)
     target_link_libraries(extent_manager_test PRIVATE stowage_extent_manager OpenSSL::SSL)
 
-    # The Java tests compare it with their SDK.
     add_executable(puppet test/puppet.cpp)
     target_link_libraries(puppet PRIVATE stowage_extent_manager)
     target_compile_options(puppet PRIVATE ${strict})

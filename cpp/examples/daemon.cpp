@@ -1,11 +1,15 @@
-// Registers a directory's file system as a chunk, and keeps it alive until it is told to end.
+// Registers a directory's file system as a chunk, and keeps it alive until it is told to end. It stores the chunk's id in
+// the directory, reports a disk that is gone, and probes the network.
 
 #include <stowage/chunk_client.hpp>
+#include <stowage/path_watch.hpp>
 #include <stowage/secrets_file.hpp>
 
 #include <poll.h>
 #include <sys/statvfs.h>
+#include <unistd.h>
 
+#include <cerrno>
 #include <csignal>
 #include <cstdlib>
 #include <exception>
@@ -56,6 +60,24 @@ void measure(const std::string &directory, stowage::Measurement &measurement) {
     measurement.capacity = space;
 }
 
+/// The identity file disappears with the disk, also if an empty mount point remains.
+bool isGone(const std::string &directory) {
+    static bool wasThere = false;
+    const bool isThere = access((directory + "/" + stowage::ChunkIdentity::kFile).c_str(), F_OK) == 0;
+    wasThere |= isThere;
+    return wasThere && !isThere && (errno == ENOENT || errno == ENOTDIR || errno == EIO);
+}
+
+/// A daemon that cannot answer probes must not ask for peers.
+std::optional<stowage::PathWatch> watchPaths(const stowage::Registration &registration) {
+    try {
+        return stowage::PathWatch(registration.ip, registration.port);
+    } catch (const std::runtime_error &failure) {
+        std::cerr << "network probing is disabled: " << failure.what() << std::endl;
+        return std::nullopt;
+    }
+}
+
 int run(std::map<std::string, std::string> options) {
     stowage::ChunkClient::Context context;
     context.server = options["--server"];
@@ -67,7 +89,24 @@ int run(std::map<std::string, std::string> options) {
     context.registration.zone = options["--zone"];
     context.registration.rack = options["--rack"];
     context.registration.port = static_cast<std::uint16_t>(std::stoi(options["--port"]));
-    context.measure = [&](stowage::Measurement &measurement) { measure(options["--dir"], measurement); };
+    context.directory = options["--dir"];
+
+    std::optional<stowage::ChunkClient> client;
+    std::optional<stowage::PathWatch> paths = watchPaths(context.registration);
+    if (paths) {
+        context.onPeers = [&](const std::vector<stowage::PeerAddress> &peers) { paths->onPeers(peers); };
+        context.onTopology = [&](std::int64_t, std::int64_t) { paths->findNow(); };
+    }
+    context.measure = [&](stowage::Measurement &measurement) {
+        if (isGone(context.directory)) {
+            std::cerr << "the disk is gone" << std::endl;
+            client->diskGone(context.directory + " has lost its identity file");
+        }
+        measure(context.directory, measurement);
+        if (paths) {
+            paths->report(measurement);
+        }
+    };
 
     std::string health;
     context.onRegistered = [](std::uint32_t chunk, std::uint32_t node) {
@@ -86,14 +125,17 @@ int run(std::map<std::string, std::string> options) {
         std::cerr << text << std::endl;
     };
 
-    stowage::ChunkClient client(context);
-    while (isAskedToEnd == 0 && client.state() != stowage::ChunkState::Stopped) {
-        if (client.poll() == 0) {
-            pollfd arrived{client.descriptor(), POLLIN, 0};
-            poll(&arrived, 1, 100);
+    client.emplace(context);
+    while (isAskedToEnd == 0 && client->state() != stowage::ChunkState::Stopped) {
+        if (paths && paths->isToFind()) {
+            client->findPeers();
+        }
+        if (client->poll() + (paths ? paths->poll() : 0) == 0) {
+            pollfd arrived[] = {{client->descriptor(), POLLIN, 0}, {paths ? paths->descriptor() : -1, POLLIN, 0}};
+            poll(arrived, 2, 100);
         }
     }
-    return client.state() == stowage::ChunkState::Stopped ? EXIT_FAILURE : EXIT_SUCCESS;
+    return client->state() == stowage::ChunkState::Stopped ? EXIT_FAILURE : EXIT_SUCCESS;
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-#include "chunk_protocol.hpp"
+#include "chunk_driver.hpp"
 #include "ip_address.hpp"
 
 #include <stowage_codecs/RegisterChunk.h>
@@ -27,12 +27,15 @@ ChunkClient::Context checked(ChunkClient::Context context) {
         const auto sinceEpoch = std::chrono::system_clock::now().time_since_epoch();
         context.incarnation = std::chrono::duration_cast<std::chrono::milliseconds>(sinceEpoch).count();
     }
+    if (!context.directory.empty()) {
+        context.identity = ChunkIdentity::read(context.directory);
+    }
     return context;
 }
 
 }  // namespace
 
-ChunkClient::ChunkClient(Context context) : protocol_(std::make_unique<ChunkProtocol>(checked(std::move(context)))) {}
+ChunkClient::ChunkClient(Context context) : driver_(std::make_unique<ChunkDriver>(checked(std::move(context)))) {}
 ChunkClient::~ChunkClient() = default;
 ChunkClient::ChunkClient(ChunkClient &&) noexcept = default;
 ChunkClient &ChunkClient::operator=(ChunkClient &&) noexcept = default;
@@ -40,16 +43,20 @@ ChunkClient &ChunkClient::operator=(ChunkClient &&) noexcept = default;
 int ChunkClient::poll() { return poll(std::chrono::steady_clock::now()); }
 
 int ChunkClient::poll(std::chrono::steady_clock::time_point now) {
-    return protocol_->poll(std::chrono::duration_cast<Nanoseconds>(now.time_since_epoch()).count());
+    return driver_->poll(std::chrono::duration_cast<Nanoseconds>(now.time_since_epoch()).count());
 }
 
-Measurement ChunkClient::startMeasurement() const { return protocol_->startMeasurement(); }
+Measurement ChunkClient::startMeasurement() const { return driver_->protocol().startMeasurement(); }
 void ChunkClient::completeMeasurement(Measurement measurement) {
-    protocol_->completeMeasurement(std::move(measurement));
+    driver_->protocol().completeMeasurement(std::move(measurement));
 }
-ChunkState ChunkClient::state() const { return protocol_->state(); }
-std::uint32_t ChunkClient::chunk() const { return protocol_->chunk(); }
-int ChunkClient::descriptor() const { return protocol_->descriptor(); }
-void ChunkClient::close() { protocol_->close(); }
+void ChunkClient::findPeers() { driver_->protocol().findPeers(); }
+void ChunkClient::diskGone(const std::string &text) { driver_->protocol().diskGone(text); }
+bool ChunkClient::isDiskGoneTold() const { return driver_->protocol().isDiskGoneTold(); }
+std::string ChunkClient::clusterId() const { return driver_->clusterId(); }
+ChunkState ChunkClient::state() const { return driver_->protocol().state(); }
+std::uint32_t ChunkClient::chunk() const { return driver_->protocol().chunk(); }
+int ChunkClient::descriptor() const { return driver_->descriptor(); }
+void ChunkClient::close() { driver_->close(); }
 
 }  // namespace stowage

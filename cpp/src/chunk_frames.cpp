@@ -2,6 +2,8 @@
 
 #include "ip_address.hpp"
 
+#include <stowage_codecs/DiskGone.h>
+#include <stowage_codecs/FindPeers.h>
 #include <stowage_codecs/KeepAlive.h>
 #include <stowage_codecs/RegisterChunk.h>
 #include <stowage_codecs/RegisterNode.h>
@@ -41,6 +43,15 @@ void putTier(codecs::KeepAlive::Tiers &tiers, const std::optional<TierSpace> &sp
     }
 }
 
+/// The buffer still holds the frame before. Fields that are not set must be zero, which means "not given".
+template <typename Message>
+Message blank(char *buffer) {
+    std::fill_n(buffer, Session::kMaxFrameLength, 0);
+    Message message;
+    message.wrapAndApplyHeader(buffer, 0, Session::kMaxFrameLength);
+    return message;
+}
+
 template <typename Message>
 std::size_t lengthOf(const Message &message) {
     return codecs::MessageHeader::encodedLength() + message.encodedLength();
@@ -49,9 +60,8 @@ std::size_t lengthOf(const Message &message) {
 }  // namespace
 
 Encoded encodeRegisterNode(char *buffer, Identity &identity, const Registration &registration) {
-    codecs::RegisterNode message;
-    message.wrapAndApplyHeader(buffer, 0, Session::kMaxFrameLength)
-        .putName(registration.nodeName)
+    auto message = blank<codecs::RegisterNode>(buffer);
+    message.putName(registration.nodeName)
         .putZone(registration.zone)
         .putRack(registration.rack)
         .putBrick(registration.brick);
@@ -60,13 +70,12 @@ Encoded encodeRegisterNode(char *buffer, Identity &identity, const Registration 
     return {lengthOf(message), correlationId};
 }
 
-Encoded encodeRegisterChunk(char *buffer, Identity &identity, const Registration &registration) {
-    codecs::RegisterChunk message;
-    message.wrapAndApplyHeader(buffer, 0, Session::kMaxFrameLength)
-        .capabilities(registration.capabilities)
+Encoded encodeRegisterChunk(char *buffer, Identity &identity, const Registration &registration, bool keepsId) {
+    auto message = blank<codecs::RegisterChunk>(buffer);
+    message.capabilities(registration.capabilities)
         .rawCapacityBytes(registration.rawCapacityBytes)
         .port(registration.port)
-        .keepsId(codecs::BooleanType::FALSE)
+        .keepsId(keepsId ? codecs::BooleanType::TRUE : codecs::BooleanType::FALSE)
         .putPool(registration.pool);
     putIp(message.ip(), registration.ip);
     const std::int64_t correlationId = identity.writeTo(message.header());
@@ -75,9 +84,8 @@ Encoded encodeRegisterChunk(char *buffer, Identity &identity, const Registration
 
 Encoded encodeKeepAlive(char *buffer, Identity &identity, std::uint64_t capabilities, std::int64_t fence,
                         const Measurement &measured) {
-    codecs::KeepAlive message;
-    message.wrapAndApplyHeader(buffer, 0, Session::kMaxFrameLength)
-        .chunk(identity.sender)
+    auto message = blank<codecs::KeepAlive>(buffer);
+    message.chunk(identity.sender)
         .fence(fence)
         .capabilities(capabilities)
         .readIops(measured.readIops)
@@ -105,6 +113,25 @@ Encoded encodeKeepAlive(char *buffer, Identity &identity, std::uint64_t capabili
         peers.next().chunk(peer.chunk).roundTripMicros(peer.roundTripMicros).lossPerMille(peer.lossPerMille);
     }
     return {lengthOf(message), correlationId};
+}
+
+std::size_t encodeFindPeers(char *buffer, Identity &identity) {
+    auto message = blank<codecs::FindPeers>(buffer);
+    identity.writeTo(message.chunk(identity.sender).header());
+    return lengthOf(message);
+}
+
+std::size_t encodeDiskGone(char *buffer, Identity &identity, const Registration &registration, const std::string &text) {
+    // A long text is cut before the first UTF-8 character that does not fit whole.
+    std::size_t length = std::min<std::size_t>(text.size(), codecs::DiskGone::textLength());
+    while (length > 0 && (text[length] & 0xC0) == 0x80) {
+        length--;
+    }
+    auto message = blank<codecs::DiskGone>(buffer);
+    message.port(registration.port).putText(text.substr(0, length));
+    putIp(message.ip(), registration.ip);
+    identity.writeTo(message.header());
+    return lengthOf(message);
 }
 
 }  // namespace stowage

@@ -12,8 +12,12 @@ struct Encoded {
 
 /// Each encodes what a chunk sends at the begin of a buffer of Session::kMaxFrameLength.
 Encoded encodeRegisterNode(char *buffer, Identity &identity, const Registration &registration);
-Encoded encodeRegisterChunk(char *buffer, Identity &identity, const Registration &registration);
+Encoded encodeRegisterChunk(char *buffer, Identity &identity, const Registration &registration, bool keepsId);
 Encoded encodeKeepAlive(char *buffer, Identity &identity, std::uint64_t capabilities, std::int64_t fence,
                         const Measurement &measured);
+
+/// The replies to these are not awaited. They return the frame's length.
+std::size_t encodeFindPeers(char *buffer, Identity &identity);
+std::size_t encodeDiskGone(char *buffer, Identity &identity, const Registration &registration, const std::string &text);
 
 }  // namespace stowage

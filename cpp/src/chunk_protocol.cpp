@@ -1,9 +1,13 @@
 #include "chunk_protocol.hpp"
 
 #include "chunk_frames.hpp"
+#include "ip_address.hpp"
+#include "tell.hpp"
+#include "uuid.hpp"
 
 #include <stowage_codecs/CapabilityEnabled.h>
 #include <stowage_codecs/CommandReply.h>
+#include <stowage_codecs/FindPeersReply.h>
 #include <stowage_codecs/KeepAliveReply.h>
 #include <stowage_codecs/RegisterChunkReply.h>
 #include <stowage_codecs/RegisterNodeReply.h>
@@ -16,35 +20,41 @@ namespace {
 
 constexpr std::int64_t kNoFence = -1;
 
+/// For so many tries a node waits until others are unresponsive at its old or new address: by default a minute.
+constexpr int kRenumberingTries = 60;
+
 bool isFinal(ResultCode::Value result, Reason::Value reason) {
     return result == ResultCode::FENCED || result == ResultCode::WRONG_CLUSTER || result == ResultCode::NOT_AUTHORISED ||
            reason == Reason::CHUNK_REMOVED;
 }
 
-template <typename Function, typename... Arguments>
-void tell(const Function &function, Arguments &&...arguments) {
-    if (function) {
-        function(std::forward<Arguments>(arguments)...);
+/// Differs by address, so that clones that are told the same incarnation do not all take the same next one.
+std::int64_t incarnationOffset(const Registration &registration) {
+    std::uint32_t hash = 0;
+    for (const char each : registration.ip) {
+        hash = 31 * hash + static_cast<unsigned char>(each);
     }
+    return (hash * 1'021 + registration.port) & 0x7FFF;
 }
 
 }  // namespace
 
-ChunkProtocol::ChunkProtocol(ChunkClient::Context context)
-    : context_(std::move(context)), session_(context_, identity_, *this) {
-    identity_.incarnation = context_.incarnation;
-    identity_.sender = context_.chunk;
-}
-
-int ChunkProtocol::poll(std::int64_t nowNs) {
-    nowNs_ = nowNs;
-    int work = session_.poll(nowNs);
-    if (state_ == ChunkState::Reopen) {
-        disconnect();
-        session_.reopen();
-        work++;
+ChunkProtocol::ChunkProtocol(const ChunkClient::Context &context, Identity &identity, Transport &transport)
+    : context_(context),
+      identity_(identity),
+      transport_(transport),
+      keepsId_(context.identity || !context.directory.empty()),
+      isToRegister_(keepsId_),
+      insistsOnId_(context.identity &&
+                   (context.identity->port != context.registration.port || context.identity->ip != context.registration.ip)) {
+    // The daemons of a machine often share an incarnation, and the server distinguishes a disk from its clone by that.
+    identity.incarnation = context.incarnation + (keepsId_ ? context.registration.port & 0xFF : 0);
+    identity.sender = context.identity ? context.identity->chunk : context.chunk;
+    if (context.identity) {
+        const Uuid cluster = parseUuid(context.identity->clusterId);
+        identity.clusterHigh = cluster.high;
+        identity.clusterLow = cluster.low;
     }
-    return work + step();
 }
 
 Measurement ChunkProtocol::startMeasurement() const {
@@ -56,12 +66,23 @@ Measurement ChunkProtocol::startMeasurement() const {
 
 void ChunkProtocol::completeMeasurement(Measurement measurement) { latest_ = std::move(measurement); }
 
-void ChunkProtocol::close() {
-    session_.close();
-    state_ = ChunkState::Stopped;
+void ChunkProtocol::diskGone(const std::string &text) {
+    isDueNow_ |= goneText_ != text;
+    goneText_ = text;
+    awaited_ = 0;
 }
 
-int ChunkProtocol::step() {
+int ChunkProtocol::poll(std::int64_t nowNs) {
+    nowNs_ = nowNs;
+    if (state_ == ChunkState::Disconnected || state_ == ChunkState::Stopped) {
+        return 0;
+    }
+    if (std::exchange(isDueNow_, false)) {
+        dueNs_ = nowNs;
+    }
+    if (goneText_) {
+        return reportDiskGone();
+    }
     switch (state_) {
         case ChunkState::RegisterNode: return registerNode();
         case ChunkState::AwaitNode: return isLate() ? registerNode() : 0;
@@ -79,7 +100,7 @@ int ChunkProtocol::registerNode() {
     if (nowNs_ - dueNs_ < 0) {
         return 0;
     }
-    const Encoded frame = encodeRegisterNode(session_.frame(), identity_, context_.registration);
+    const Encoded frame = encodeRegisterNode(transport_.frame(), identity_, context_.registration);
     return send(frame.length, frame.correlationId, ChunkState::AwaitNode);
 }
 
@@ -87,12 +108,27 @@ int ChunkProtocol::registerChunk() {
     if (nowNs_ - dueNs_ < 0) {
         return 0;
     }
-    const Encoded frame = encodeRegisterChunk(session_.frame(), identity_, context_.registration);
+    const Encoded frame = encodeRegisterChunk(transport_.frame(), identity_, context_.registration, keepsId_);
     return send(frame.length, frame.correlationId, ChunkState::AwaitChunk);
+}
+
+int ChunkProtocol::reportDiskGone() {
+    if (nowNs_ - dueNs_ < 0 || !transport_.send(encodeDiskGone(transport_.frame(), identity_, context_.registration, *goneText_))) {
+        return 0;
+    }
+    isGoneTold_ = true;
+    dueNs_ = nowNs_ + context_.keepAliveInterval.count();
+    return 1;
 }
 
 int ChunkProtocol::keepAlive() {
     const bool waits = awaited_ != 0 && nowNs_ - deadlineNs_ < 0;
+    if (wantsPeers_ && !waits) {
+        // Its refusal must not be taken for that of a keepalive.
+        awaited_ = 0;
+        wantsPeers_ = !transport_.send(encodeFindPeers(transport_.frame(), identity_));
+        return wantsPeers_ ? 0 : 1;
+    }
     if (waits || nowNs_ - dueNs_ < 0) {
         return 0;
     }
@@ -101,13 +137,17 @@ int ChunkProtocol::keepAlive() {
         context_.measure(measurement);
         completeMeasurement(std::move(measurement));
     }
-    if (!latest_ || state_ != ChunkState::Alive) {
+    if (latest_ && !latest_->peers.empty() && !std::exchange(hasExplainedPeers_, true)) {
+        // It is not sent automatically: the other nodes would probe this one, and isolate it for not answering.
+        tell(context_.onTrouble, "the server ignores Measurement::peers; call findPeers() and answer probes, as PathWatch does");
+    }
+    if (!latest_ || state_ != ChunkState::Alive || goneText_) {
         return 0;
     }
     // A server that came back may have lost the end of its log, and an old fence would mean a later moment than it did.
     const std::int64_t fence = latest_->fenceEpoch_ == fenceEpoch_ ? latest_->fence_ : kNoFence;
     const Encoded frame =
-        encodeKeepAlive(session_.frame(), identity_, context_.registration.capabilities, fence, *latest_);
+        encodeKeepAlive(transport_.frame(), identity_, context_.registration.capabilities, fence, *latest_);
     const int work = send(frame.length, frame.correlationId, ChunkState::Alive);
     if (work > 0) {
         dueNs_ = nowNs_ + context_.keepAliveInterval.count();
@@ -116,7 +156,7 @@ int ChunkProtocol::keepAlive() {
 }
 
 int ChunkProtocol::send(std::size_t length, std::int64_t correlationId, ChunkState next) {
-    if (!session_.send(length)) {
+    if (!transport_.send(length)) {
         return 0;
     }
     firstAwaited_ = awaited_ == 0 ? correlationId : firstAwaited_;
@@ -133,34 +173,40 @@ bool ChunkProtocol::isAwaited(std::int64_t correlationId) const {
     return awaited_ != 0 && correlationId >= firstAwaited_ && correlationId <= awaited_;
 }
 
-void ChunkProtocol::onOpen() {
-    awaited_ = 0;
-    dueNs_ = nowNs_;
-    state_ = identity_.sender == 0 ? ChunkState::RegisterNode : ChunkState::Alive;
+void ChunkProtocol::onConnected() {
+    if (state_ != ChunkState::Stopped) {
+        awaited_ = 0;
+        isDueNow_ = true;
+        state_ = identity_.sender == 0 || isToRegister_ ? ChunkState::RegisterNode : ChunkState::Alive;
+    }
 }
 
-void ChunkProtocol::onLost(const std::string &text) {
-    disconnect();
-    tell(context_.onTrouble, "session lost: " + text);
-}
-
-void ChunkProtocol::onConnectFailed(const std::string &text) { tell(context_.onTrouble, text); }
-
-void ChunkProtocol::onRefusedForGood(const Refusal &refusal) {
-    state_ = ChunkState::Stopped;
-    tell(context_.onStopped, refusal);
-}
-
-void ChunkProtocol::onFrame(const Frame &frame) {
+void ChunkProtocol::onFrame(const Frame &frame, std::int64_t nowNs) {
+    nowNs_ = nowNs;
     switch (frame.templateId()) {
         case codecs::KeepAliveReply::sbeTemplateId(): return onKeepAliveReply(frame);
         case codecs::RegisterNodeReply::sbeTemplateId(): return onReply(frame.as<codecs::RegisterNodeReply>());
         case codecs::RegisterChunkReply::sbeTemplateId(): return onChunkReply(frame);
+        case codecs::FindPeersReply::sbeTemplateId(): return onPeers(frame);
         case codecs::CommandReply::sbeTemplateId(): return onReply(frame.as<codecs::CommandReply>());
         case codecs::CapabilityEnabled::sbeTemplateId():
             return onCapabilities(frame.as<codecs::CapabilityEnabled>().capabilities());
         default: break;
     }
+}
+
+void ChunkProtocol::onPeers(const Frame &frame) {
+    std::vector<PeerAddress> peers;
+    try {
+        frame.as<codecs::FindPeersReply>().peers().forEach([&](auto &peer) {
+            peers.push_back({peer.chunk(), formatIp({peer.ip().high(), peer.ip().low()}), peer.port(),
+                             peer.complained() == codecs::BooleanType::TRUE, peer.complains() == codecs::BooleanType::TRUE});
+        });
+    } catch (const std::runtime_error &) {
+        tell(context_.onTrouble, "the server's list of peers is damaged, and was ignored");
+        return;
+    }
+    tell(context_.onPeers, peers);
 }
 
 void ChunkProtocol::onChunkReply(const Frame &frame) {
@@ -170,6 +216,16 @@ void ChunkProtocol::onChunkReply(const Frame &frame) {
         return;
     }
     awaited_ = 0;
+    if (insistsOnId_ && reply.chunk() != chunk()) {
+        stop();
+        tell(context_.onStopped, Refusal{ResultCode::CONFLICT, Reason::CHUNK_ELSEWHERE, reply.chunk(), chunk(),
+                                         "this disk is chunk " + std::to_string(chunk()) + ", but the server knows its new address as chunk " +
+                                             std::to_string(reply.chunk()) + "; use the old address, or raise the feature level"});
+        return;
+    }
+    insistsOnId_ = isToRegister_ = false;
+    isJustRegistered_ = true;
+    renumberingTries_ = 0;
     identity_.sender = reply.chunk();
     state_ = ChunkState::Reopen;
     const std::uint64_t enabled = reply.enabledCapabilities();
@@ -187,6 +243,8 @@ void ChunkProtocol::onKeepAliveReply(const Frame &frame) {
     if (isAwaited(reply.header().correlationId())) {
         awaited_ = 0;
     }
+    isAccepted_ = true;
+    isJustRegistered_ = false;
     // A late ack is an ack: the newest fence counts, whichever keepalive it answers.
     newestFence_ = std::max(newestFence_, reply.fence());
     if (result == ResultCode::PARTIAL) {
@@ -215,10 +273,18 @@ void ChunkProtocol::onReply(Reply reply) {
         }
         return;
     }
+    if (reason == Reason::INCARNATION_TOO_OLD && !isAccepted_) {
+        // A chunk that has just started is the newest, whatever the clock said that gave it its incarnation.
+        identity_.incarnation = reply.expected() + 1 + (keepsId_ ? incarnationOffset(context_.registration) : 0);
+        // If it keeps its id, the server accepts only the incarnation that has registered.
+        state_ = keepsId_ ? ChunkState::RegisterNode : state_;
+        dueNs_ = nowNs_;
+        return;
+    }
     const std::string text = std::string(ResultCode::c_str(result)) + " " + Reason::c_str(reason);
     const Refusal refusal{result, reason, reply.expected(), reply.found(), text};
     if (isFinal(result, reason)) {
-        close();
+        stop();
         tell(context_.onStopped, refusal);
     } else {
         retry(result, reason);
@@ -229,18 +295,21 @@ void ChunkProtocol::onReply(Reply reply) {
 void ChunkProtocol::retry(ResultCode::Value result, Reason::Value reason) {
     if (state_ == ChunkState::AwaitNode) {
         // An operator moved or renamed the node: what he said stands.
-        const bool isElsewhere = reason == Reason::NODE_DIFFERS;
+        // If a new disk of this machine keeps another node alive at its address, waiting would never end.
+        renumberingTries_ = reason == Reason::CHUNK_ELSEWHERE ? renumberingTries_ + 1 : 0;
+        const bool isElsewhere = reason == Reason::NODE_DIFFERS || renumberingTries_ > kRenumberingTries;
         state_ = isElsewhere ? ChunkState::RegisterChunk : ChunkState::RegisterNode;
         dueNs_ = isElsewhere ? nowNs_ : nowNs_ + context_.retryDelay.count();
     } else if (state_ == ChunkState::AwaitChunk) {
-        state_ = ChunkState::RegisterChunk;
+        state_ = renumberingTries_ > kRenumberingTries ? ChunkState::RegisterNode : ChunkState::RegisterChunk;
         dueNs_ = nowNs_ + context_.retryDelay.count();
     } else if (state_ == ChunkState::Alive && reason == Reason::FENCE_FROM_THE_FUTURE) {
         forgetFences();
     } else if (state_ == ChunkState::Alive && result == ResultCode::UNKNOWN_CHUNK) {
         // It names the id that it had: a state that was started afresh lets it keep it.
+        // Two disks with one identity would take it from each other for ever, if neither waited.
         forgetFences();
-        dueNs_ = nowNs_;
+        dueNs_ = nowNs_ + (keepsId_ && isJustRegistered_ ? context_.retryDelay.count() : 0);
         state_ = ChunkState::RegisterNode;
     }
 }
@@ -252,7 +321,7 @@ void ChunkProtocol::onCapabilities(std::uint64_t enabled) {
     }
 }
 
-void ChunkProtocol::disconnect() {
+void ChunkProtocol::onDisconnected() {
     forgetFences();
     if (state_ != ChunkState::Stopped) {
         state_ = ChunkState::Disconnected;

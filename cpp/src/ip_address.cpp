@@ -20,4 +20,14 @@ IpWords parseIp(const std::string &text) {
     return {static_cast<std::int64_t>(words[0]), static_cast<std::int64_t>(words[1])};
 }
 
+std::string formatIp(IpWords words) {
+    in6_addr address{};
+    for (int i = 0; i < 16; i++) {
+        address.s6_addr[i] = static_cast<std::uint8_t>((i < 8 ? words.high : words.low) >> (56 - i % 8 * 8));
+    }
+    char text[INET6_ADDRSTRLEN] = {};
+    return IN6_IS_ADDR_V4MAPPED(&address) ? inet_ntop(AF_INET, &address.s6_addr[12], text, sizeof text)
+                                          : inet_ntop(AF_INET6, &address, text, sizeof text);
+}
+
 }  // namespace stowage

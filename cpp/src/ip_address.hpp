@@ -14,4 +14,6 @@ struct IpWords {
 /// Reads IPv4 in dotted decimal, or IPv6; never a host name. Throws std::invalid_argument for anything else.
 IpWords parseIp(const std::string &text);
 
+std::string formatIp(IpWords words);
+
 }  // namespace stowage

@@ -3,8 +3,11 @@
 #include "check.hpp"
 #include "fake_names.hpp"
 #include "fake_server.hpp"
+#include "scratch_directory.hpp"
 
 #include <stowage_codecs/Datagram.h>
+#include <stowage_codecs/DiskGone.h>
+#include <stowage_codecs/FindPeers.h>
 #include <stowage_codecs/RegisterChunk.h>
 #include <stowage_codecs/RegisterNode.h>
 #include <stowage_codecs/SessionEvent.h>
@@ -382,6 +385,49 @@ TEST(ChunkClient, SendsNoMorePeersThanADatagramTakes) {
     pair.context.measure = [](stowage::Measurement &measurement) { measurement.peers.resize(5'000); };
     pair.run(3s);
     EXPECT_EQ(pair.server.peerCount, stowage::Measurement::kMaxPeers);
+}
+
+TEST(ChunkClient, WarnsOnceThatPeersCountOnlyAfterFindPeers) {
+    Pair pair;
+    pair.context.measure = [](stowage::Measurement &measurement) { measurement.peers.resize(1); };
+    pair.run(10s);
+    EXPECT_EQ(pair.troubles.size(), 1U);
+    EXPECT_TRUE(pair.troubles[0].find("call findPeers()") != std::string::npos);
+    EXPECT_EQ(pair.heard(stowage::codecs::FindPeers::sbeTemplateId()), 0);
+}
+
+TEST(ChunkClient, StoresItsIdBeforeItsFirstKeepalive) {
+    const ScratchDirectory disk;
+    Pair pair;
+    pair.context.directory = disk.path;
+    std::vector<std::optional<stowage::ChunkIdentity>> found;
+    pair.context.measure = [&](stowage::Measurement &) { found.push_back(stowage::ChunkIdentity::read(disk.path)); };
+    pair.run(1s);
+    EXPECT_EQ(pair.client->clusterId(), "00000000-0000-000b-0000-00000000000c");
+    EXPECT_TRUE((found.at(0) == stowage::ChunkIdentity{pair.client->clusterId(), FakeServer::kChunk, "10.0.0.1", 10201}));
+}
+
+TEST(ChunkClient, ReportsThatItCannotStoreItsIdAndTriesAgainInTheNextSession) {
+    const ScratchDirectory disk;
+    std::filesystem::create_directory(disk.path + "/stowage-chunk.next");
+    Pair pair;
+    pair.context.directory = disk.path;
+    pair.run(1s);
+    EXPECT_TRUE(pair.troubles.at(0).find("cannot store the id of chunk 7") != std::string::npos);
+
+    std::filesystem::remove(disk.path + "/stowage-chunk.next");
+    pair.server.restart();
+    pair.run(4s);
+    EXPECT_TRUE(stowage::ChunkIdentity::read(disk.path).has_value());
+}
+
+TEST(ChunkClient, SendsNoKeepaliveAfterItsMeasurementFoundTheDiskGone) {
+    Pair pair;
+    pair.context.measure = [&](stowage::Measurement &) { pair.client->diskGone("pulled"); };
+    pair.run(500ms);
+    EXPECT_TRUE(pair.client->isDiskGoneTold());
+    EXPECT_EQ(pair.heard(stowage::codecs::DiskGone::sbeTemplateId()), 1);
+    EXPECT_TRUE(pair.server.fences.empty());
 }
 
 TEST(ChunkClient, TellsOfItsDisk) {

@@ -1,31 +1,21 @@
 // An extent manager without a transport and without a will: the Java tests pull its strings, and compare it with their SDK.
-// Each line on standard input or output is a word and numbers: a call, a callback, or (`=`) what the last of those returns.
 
 #include "../src/extent/frame_sink.hpp"
 #include "../src/frame.hpp"
+#include "puppet_lines.hpp"
 
 #include <stowage/extent_protocol.hpp>
 
-#include <iostream>
 #include <map>
 
 using namespace stowage;
+using puppet::callBack;
+using puppet::Numbers;
 
 namespace {
 
-using Numbers = std::vector<std::int64_t>;
-
-struct Arguments {
-    Numbers all;
-    std::size_t at = 0;
-
-    [[nodiscard]] bool hasMore() const { return at < all.size(); }
-    std::int64_t next() { return all.at(at++); }
-
-    template <typename Number>
-    Number as() {
-        return static_cast<Number>(next());
-    }
+struct Arguments : puppet::Line {
+    Arguments(puppet::Line line) : puppet::Line(std::move(line)) {}
 
     std::uint32_t chunk() { return as<std::uint32_t>(); }
     SpaceClass spaceClass() { return SpaceClass::of(as<unsigned>()); }
@@ -33,17 +23,12 @@ struct Arguments {
     Segment segment() { return {chunk(), spaceClass(), next(), next()}; }
     ExtentProtocol::Time time() { return ExtentProtocol::Time(std::chrono::milliseconds(next())); }
 
-    template <typename Element>
-    std::vector<Element> rest() {
-        std::vector<Element> elements;
+    std::vector<Segment> segments() {
+        std::vector<Segment> all;
         while (hasMore()) {
-            if constexpr (std::is_same_v<Element, Segment>) {
-                elements.push_back(segment());
-            } else {
-                elements.push_back(as<Element>());
-            }
+            all.push_back(segment());
         }
-        return elements;
+        return all;
     }
 
     Reposition reposition() {
@@ -56,6 +41,9 @@ struct Arguments {
         wanted.resiliency = resiliency();
         wanted.redundancyLeft = as<std::uint8_t>();
         wanted.volumePriority = as<std::uint8_t>();
+        wanted.localNode = as<std::uint32_t>();
+        wanted.preferZone = as<std::uint32_t>();
+        wanted.failsRepeatedly = next() != 0;
         wanted.sources = rest<std::uint32_t>();
         return wanted;
     }
@@ -63,47 +51,6 @@ struct Arguments {
 
 void add(Numbers &to, const Segment &segment) {
     to.insert(to.end(), {segment.chunk, segment.spaceClass.number(), segment.bytes, segment.version});
-}
-
-void say(const std::string &word, const Numbers &numbers) {
-    std::string line = word;
-    for (const std::int64_t number : numbers) {
-        line.append(" ").append(std::to_string(number));
-    }
-    std::cout << line << std::endl;
-}
-
-Numbers obey(const std::string &word, Arguments &given);
-
-/// Obeys until the last callback is answered, or the input ends.
-Arguments listen() {
-    for (std::string line; std::getline(std::cin, line);) {
-        const std::string word = line.substr(0, line.find(' '));
-        Arguments given;
-        for (char *at = line.data() + word.size(); *at != 0;) {
-            given.all.push_back(std::strtoll(at, &at, 10));
-        }
-        if (word == "=") {
-            return given;
-        }
-        try {
-            say("=", obey(word, given));
-        } catch (const std::invalid_argument &) {
-            say("=", {-99});
-        }
-    }
-    return {};
-}
-
-template <typename... Values>
-Arguments callBack(const std::string &word, Values... values) {
-    say(word, {static_cast<std::int64_t>(values)...});
-    return listen();
-}
-
-Arguments callBack(const std::string &word, const Numbers &numbers) {
-    say(word, numbers);
-    return listen();
 }
 
 Decision onReserved(std::int64_t request, const std::vector<Grant> &grants) {
@@ -121,7 +68,8 @@ Decision onReserved(std::int64_t request, const std::vector<Grant> &grants) {
 }
 
 void onReposition(const Reposition &reposition, const Copy &copy) {
-    Numbers told{static_cast<std::int64_t>(reposition.extent), reposition.kind == Reposition::Kind::Balance, copy.number};
+    const int purpose = reposition.isForBalance() ? 1 : reposition.isForSpread() ? 2 : reposition.isForLocality() ? 3 : 0;
+    Numbers told{static_cast<std::int64_t>(reposition.extent), purpose, copy.number};
     add(told, copy.destination);
     told.insert(told.end(), copy.readFrom.begin(), copy.readFrom.end());
     callBack("copy", told);
@@ -177,6 +125,17 @@ ExtentProtocol::Context contextOf(Arguments &given) {
     context.onLeaseOwners = [](std::int64_t, const auto &ranked) { callBack("owners", Numbers(ranked.begin(), ranked.end())); };
     context.onLeaseHint = [](std::uint32_t chunk, bool mayOwn) { callBack("leaseHint", chunk, mayOwn); };
     context.onTopology = [](std::int64_t topology, std::int64_t nodeMap) { callBack("topology", topology, nodeMap); };
+    context.onModeCause = [](std::uint32_t capacity, std::uint32_t performance) { callBack("modeCause", capacity, performance); };
+    context.onNoDestination = [](const Reposition &waiting) { callBack("noDestination", waiting.extent); };
+    context.onCapabilities = [](std::uint64_t enabled) { callBack("capabilities", enabled); };
+    context.onChunkCapabilities = [](std::uint64_t enabled) { callBack("chunkCapabilities", enabled); };
+    context.localBytes = [](std::uint32_t chunk, SpaceClass of) { return callBack("localBytes", chunk, of.number()).next(); };
+    context.capabilities = given.as<std::uint64_t>();
+    if (given.next() != 0) {
+        context.onPoolModes = [](std::uint32_t pool, const Modes &modes) {
+            callBack("poolModes", pool, modes.migrate, modes.drain, modes.elevate);
+        };
+    }
     return context;
 }
 
@@ -197,15 +156,16 @@ public:
     Numbers obey(const std::string &word, Arguments &given) {
         if (word == "poll") return {step(given.time())};
         if (word == "reserve") return {codeOf(reserve(allocations(given)))};
-        if (word == "giveBack") return {codeOf(giveBack(given.rest<Segment>()))};
+        if (word == "giveBack") return {codeOf(giveBack(given.segments()))};
         if (word == "owners") return {codeOf(findLeaseOwners(given.rest<std::uint32_t>()))};
         if (word == "chunks") return {codeOf(queryChunks())};
+        if (word == "inMaintenance") return {isInMaintenance(given.chunk())};
         if (word == "settle") return {settle(given.next())};
         if (word == "unqueue") return {removeReposition(tickets_[given.as<std::uint64_t>()])};
         if (word == "state") return {isReady(), isReporting(), sized(requestsInFlight()), sized(repositionsWaiting())};
         if (word == "commit" || word == "abandon") {
             const std::int64_t request = given.next();
-            return {word == "commit" ? commit(request, given.segment()) : abandon(request, given.rest<Segment>())};
+            return {word == "commit" ? commit(request, given.segment()) : abandon(request, given.segments())};
         }
         if (word == "acquire" || word == "release" || word == "want" || word == "preloadCommands") {
             return quota(word, given);
@@ -227,6 +187,7 @@ private:
             item.segmentBytes = given.next();
             item.partial = given.next() != 0;
             item.prefer = given.chunk();
+            item.localNode = given.as<std::uint32_t>();
             item.exclude = {given.chunk()};
         }
         return items;
@@ -269,28 +230,64 @@ private:
             withdrawMove(given.as<std::uint64_t>());
         } else if (word == "needsRecover") {
             needsRecover(given.next() != 0);
+        } else if (word == "takeMoves") {
+            takeMoves(given.next() != 0);
+        } else {
+            spread(word, given);
+        }
+    }
+
+    void spread(const std::string &word, Arguments &given) {
+        if (word == "reportSpread") {
+            reportSpread(index_, [](std::uint32_t chunk) { return callBack("verified", chunk).next() != 0; });
+            chunkListing().subscribe({onListedChunk, [](const auto &ids) { callBack("listed", ids.size()); },
+                                      [](const ChunkStatus &now) { callBack("listedState", now.chunk, now.isolation); }});
+        } else if (word == "backlog") {
+            const Numbers &all = given.all;
+            tieringBacklog(given.as<std::uint32_t>(), all.at(1), static_cast<std::uint32_t>(all.at(2)),
+                           static_cast<std::uint32_t>(all.at(3)));
+        } else if (word == "index") {
+            const auto id = given.as<std::uint64_t>();
+            const auto tier = given.as<Tier::Value>();
+            const auto needed = given.as<std::size_t>();
+            const auto stale = given.as<std::uint64_t>();
+            index_.put(id, tier, needed, given.rest<std::uint32_t>(), stale);
+        } else if (word == "attach") {
+            const auto id = given.as<std::uint64_t>();
+            const auto node = given.as<std::uint32_t>();
+            const auto zone = given.as<std::uint32_t>();
+            index_.attach(id, node, zone, given.next() != 0);
+        } else if (word == "unindex") {
+            index_.remove(given.as<std::uint64_t>());
         } else {
             throw std::runtime_error("what is " + word + "?");
         }
     }
 
+    static void onListedChunk(const ChunkInfo &row) {
+        callBack("located", row.status.chunk, row.node, row.zone, row.rack, row.brick, row.stopping, row.incarnation,
+                 row.capabilities, row.capacityBytes, row.capacityAllocated, row.performanceBytes, row.performanceAllocated);
+    }
+
     std::size_t maxFrameLength_;
+    ExtentIndex index_;
     std::map<std::uint64_t, std::uint64_t> tickets_;  ///< By extent.
 };
 
-std::optional<Puppet> puppet;
-
-Numbers obey(const std::string &word, Arguments &given) {
-    if (word == "start") {
-        puppet.emplace(given);
-        return {};
-    }
-    return puppet.value().obey(word, given);
-}
+std::optional<Puppet> current;
 
 }  // namespace
 
+Numbers puppet::obey(const std::string &word, Line &line) {
+    Arguments given(line);
+    if (word == "start") {
+        current.emplace(given);
+        return {};
+    }
+    return current.value().obey(word, given);
+}
+
 int main() {
     std::ios::sync_with_stdio(false);
-    listen();
+    puppet::listen();
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <stowage/chunk_identity.hpp>
 #include <stowage_codecs/AdminState.h>
 #include <stowage_codecs/Health.h>
 #include <stowage_codecs/Isolation.h>
@@ -52,6 +53,15 @@ struct Peer {
     std::uint16_t lossPerMille = 0;
 };
 
+/// A node to probe.
+struct PeerAddress {
+    std::uint32_t chunk = 0;  ///< Represents that node; name it in Peer::chunk.
+    std::string ip;
+    std::uint16_t port = 0;   ///< UDP.
+    bool complained = false;  ///< This node has recently reported the path to it as degraded.
+    bool complains = false;   ///< It has recently reported the path to this node as degraded.
+};
+
 /// The disk of a chunk and the link of its node, from which the server makes its health score. Leave what is not known.
 struct DiskHealth {
     /// Bits of `warnings`, as in NVMe's critical warning. With any but kTemperature, the chunk's data is moved away.
@@ -89,7 +99,7 @@ struct Measurement {
     std::uint16_t runningSinks = 0;
     std::uint16_t runningElevates = 0;
     bool warning = false;  ///< The chunk knows an error of itself: health WARNING.
-    std::vector<Peer> peers;
+    std::vector<Peer> peers;  ///< Degraded paths. They count only after ChunkClient::findPeers().
     DiskHealth disk;
 
 private:
@@ -165,9 +175,19 @@ public:
         std::function<void(std::int64_t topologyVersion, std::int64_t nodeMapVersion)> onTopology;
         /// One line for people: a session was lost or could not be opened. It is tried again by itself.
         std::function<void(const std::string &text)> onTrouble;
+
+        /// An existing directory on the chunk's disk. The client stores its ChunkIdentity there, and sends it at the next start in
+        /// place of `chunk`. The chunk then keeps its id at a new address, and neither a replacement disk nor another cluster's is
+        /// mistaken for it. The poll that writes the file waits for the disk. Empty: nothing is stored.
+        std::string directory;
+        /// In place of `directory`, for a daemon that stores the identity itself.
+        std::optional<ChunkIdentity> identity;
+        /// The answer to findPeers().
+        std::function<void(const std::vector<PeerAddress> &)> onPeers;
     };
 
-    /// Throws std::invalid_argument where the context cannot be right, and never for the network.
+    /// Throws std::invalid_argument where the context cannot be right, std::runtime_error where the directory or its identity
+    /// cannot be read, and never for the network.
     explicit ChunkClient(Context context);
     ~ChunkClient();
     ChunkClient(ChunkClient &&) noexcept;
@@ -186,6 +206,21 @@ public:
     /// Keepalives carry it from now on.
     void completeMeasurement(Measurement measurement);
 
+    /// Requests the nodes that this node should probe; see onPeers. From then on Measurement::peers counts, and other nodes probe
+    /// this one. They isolate it unless it answers, so use a PathWatch. Call it again from time to time.
+    void findPeers();
+
+    /// Reports that the disk is gone, in place of registrations and keepalives. The chunk at this address becomes LOST at once. The
+    /// text is for operators, and its first 128 bytes are sent. A disk that comes back needs a new client. If the disk is missing
+    /// at startup, call this on a client without a directory before its first poll.
+    void diskGone(const std::string &text);
+
+    /// Whether that report has been sent.
+    [[nodiscard]] bool isDiskGoneTold() const;
+
+    /// The cluster's UUID; all zeros while it is not known.
+    [[nodiscard]] std::string clusterId() const;
+
     [[nodiscard]] ChunkState state() const;
 
     /// The chunk's id; 0 before it is registered.
@@ -198,7 +233,7 @@ public:
     void close();
 
 private:
-    std::unique_ptr<class ChunkProtocol> protocol_;
+    std::unique_ptr<class ChunkDriver> driver_;
 };
 
 }  // namespace stowage

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <stowage/chunk_listing.hpp>
+#include <stowage/extent_index.hpp>
 #include <stowage/space.hpp>
 
 #include <limits>
@@ -76,17 +78,20 @@ public:
         /// The slots of a copy go to others, because the server was not heard for long: break it off, end it, queue it again.
         std::function<void(std::int64_t number)> onStopReposition;
 
-        // To take part in balance set these two, and segments are picked and queued as the server asks.
+        // To take part in balance set these two, and segments are picked and queued as the server asks. With reportSpread(),
+        // spread and locality are repaired too.
         /// The extents that have a segment there.
         std::function<std::vector<std::uint64_t>(std::uint32_t chunk)> extentsOn;
-        /// Class, resiliency, size and sources of that segment; nothing unless its extent is whole and current.
+        /// Class, resiliency, size and sources of that segment, and the localNode and preferZone of an attached extent; nothing
+        /// unless its extent is whole and current.
         std::function<std::optional<Reposition>(std::uint64_t extent, std::uint32_t chunk)> movable;
         // Or set these, and pick them yourself.
         /// So many more bytes should leave a chunk: queue repositions of Kind::Balance.
         std::function<void(std::uint32_t chunk, Tier::Value, std::int64_t bytes)> onMoves;
         /// There is a new plan: forget what is left of all onMoves, and remove the moves that wait.
         std::function<void()> onMovesVoid;
-        /// A move for balance has left the queue. After NOTHING_TO_BALANCE forget its chunk's bytes; else try another segment.
+        /// A move for balance, spread or locality has left the queue. After NOTHING_TO_BALANCE forget its chunk's bytes; else try
+        /// another segment.
         std::function<void(const Reposition &)> onMoveRefused;
 
         /// Sinks or elevates wait, and so many may begin: see tryAcquireSlot().
@@ -103,6 +108,20 @@ public:
         std::function<void(std::uint32_t chunk, bool mayOwn)> onLeaseHint;
         std::function<void(std::uint64_t enabled)> onCapabilities;
         std::function<void(std::int64_t topologyVersion, std::int64_t nodeMapVersion)> onTopology;
+
+        /// The modes of one pool. Called for every pool in each session, and whenever the modes of any pool have changed. Never
+        /// called below feature level 4, where onModes holds for all pools. If it is not set, the pools are not queried.
+        std::function<void(std::uint32_t pool, const Modes &)> onPoolModes;
+        /// The loads of the tiers for which the server has changed a mode. Not called if a heartbeat brings the change.
+        std::function<void(std::uint32_t capacityLoadPpm, std::uint32_t performanceLoadPpm)> onModeCause;
+        /// A rebuild or move was refused because it lacksDestination(), and stays in the queue. Called for each refusal.
+        std::function<void(const Reposition &)> onNoDestination;
+        /// Nominal bytes of the replicas on a chunk whose volume is attached to its node; balance leaves that much there. Asked for
+        /// each row of a report, and must not call the client. Call report() when it changes because a volume has moved.
+        std::function<std::int64_t(std::uint32_t chunk, SpaceClass)> localBytes;
+        /// The capabilities that every chunk has, and that may be used, have changed. If any are enabled, the first call comes
+        /// before onReady. onCapabilities does the same for those of the extent managers.
+        std::function<void(std::uint64_t enabled)> onChunkCapabilities;
     };
 
     ExtentProtocol(const ExtentProtocol &) = delete;
@@ -157,6 +176,30 @@ public:
 
     /// Takes back the move that was picked for an extent that is deleted or needs a repair. It may still be granted.
     void withdrawMove(std::uint64_t extent);
+
+    /// Suspends or resumes balance. Repairs of spread and locality continue. By default it is on if movable or onMoves is set.
+    void takeMoves(bool takes);
+
+    // Topology and spread
+
+    /// The listing of all chunks, to subscribe to.
+    ChunkListing &chunkListing();
+
+    /// Reports what the extents survive, and answers `stowage node may-stop`, from feature level 4 on. If `movable` is set, spread
+    /// and locality are repaired too. `isVerified` returns whether a chunk's disk is known to have all that the table counts on; a
+    /// restart of the chunk puts that in doubt. Throws std::logic_error if this client or the index already reports.
+    ///
+    /// A held yes stays true only if no counted segment is exchanged for one on a chunk that isInMaintenance(). So end a copy to
+    /// such a chunk as failed if it would replace a segment that is current and reachable. Abandon a deferred allocation on such a
+    /// chunk, unless its extent is in the index already.
+    void reportSpread(ExtentIndex &extents, std::function<bool(std::uint32_t chunk)> isVerified);
+
+    /// Whether a chunk's node is in maintenance, and may be about to stop. Always false without reportSpread().
+    [[nodiscard]] bool isInMaintenance(std::uint32_t chunk) const;
+
+    /// Sets what sinks and pins wait for in a pool, for `stowage status` and `health`: the nominal bytes that are due to sink, and
+    /// the extents for which space was refused. Sent with the spread reports.
+    void tieringBacklog(std::uint32_t pool, std::uint64_t sinkBytes, std::uint32_t sinksRefused, std::uint32_t pinsRefused);
 
     // Sinks, for each lease owner, and elevates, for the cluster: they need a slot, and no space.
 

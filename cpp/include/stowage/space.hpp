@@ -6,6 +6,7 @@
 #include <stowage_codecs/CommandKind.h>
 #include <stowage_codecs/DrainMode.h>
 #include <stowage_codecs/MigrateStrategy.h>
+#include <stowage_codecs/MoveGoal.h>
 #include <stowage_codecs/Priority.h>
 #include <stowage_codecs/Provision.h>
 #include <stowage_codecs/Purpose.h>
@@ -16,6 +17,7 @@ namespace stowage {
 using codecs::CommandKind;
 using codecs::DrainMode;
 using codecs::MigrateStrategy;
+using codecs::MoveGoal;
 using codecs::Priority;
 using codecs::Provision;
 using codecs::Purpose;
@@ -72,6 +74,7 @@ struct Allocation {
     bool strictSpread = false;      ///< Refuse rather than put two segments into one zone, rack or brick while one has none.
     std::vector<std::uint32_t> exclude;
     std::vector<std::uint32_t> existing;  ///< Chunks that hold segments of the extent already.
+    std::uint32_t localNode = 0;          ///< Where the volume is attached: one replica goes there if it can.
 };
 
 /// What came of an Allocation.
@@ -122,6 +125,23 @@ struct Reposition {
     std::uint64_t ticket = 0;
     ResultCode::Value refusal = ResultCode::OK;  ///< Why it does not run yet.
     Reason::Value reason = Reason::NONE;
+
+    // Set by the application, and read from feature level 4 on.
+    /// Where the volume is attached. A replica there stays unless its chunk is nearly full, and a rebuild or a drain goes there if
+    /// it has none. Ignored for erasure codes.
+    std::uint32_t localNode = 0;
+    /// What a Kind::Move has to achieve; the move picker sets it. Such moves go after the other moves and before balance. They
+    /// leave the queue if they are refused for anything but a slot.
+    MoveGoal::Value goal = MoveGoal::NONE;
+    /// The copies of this rebuild have failed again and again, so balance should not wait for it.
+    bool failsRepeatedly = false;
+
+    [[nodiscard]] bool isForBalance() const { return kind == Kind::Balance; }
+    [[nodiscard]] bool isForSpread() const { return goal == MoveGoal::SPREAD; }
+    [[nodiscard]] bool isForLocality() const { return goal == MoveGoal::LOCALITY; }
+
+    /// Whether it was last refused because no chunk has space for it, or is far enough from the other segments.
+    [[nodiscard]] bool lacksDestination() const { return refusal == ResultCode::NO_SPACE || refusal == ResultCode::NO_DOMAIN; }
 };
 
 /// A reposition that may run: it has its space, and a slot at either end.
@@ -144,6 +164,19 @@ struct ChunkInfo {
     std::uint16_t port;
     std::uint32_t node;
     std::uint32_t pool;
+
+    // Ids of its failure domains. A server before 0.4 sends none, which reads as 0.
+    std::uint32_t zone = 0;
+    std::uint32_t rack = 0;
+    std::uint32_t brick = 0;    ///< 0: none.
+    std::uint8_t stopping = 0;  ///< Bit n: its node is in the set of stop check n.
+
+    std::int64_t incarnation = 0;  ///< Changes when its daemon restarts.
+    std::uint64_t capabilities = 0;
+    std::int64_t capacityBytes = 0;
+    std::int64_t capacityAllocated = 0;
+    std::int64_t performanceBytes = 0;
+    std::int64_t performanceAllocated = 0;
 };
 
 /// How urgent it is to migrate, to sink and to elevate.

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "../tell.hpp"
+
 #include <stowage/extent_protocol.hpp>
 
 #include <algorithm>
@@ -10,19 +12,27 @@ namespace stowage {
 using Time = ExtentProtocol::Time;
 using Settings = ExtentProtocol::Context;
 
-template <typename Callback, typename... Arguments>
-void tell(const Callback &callback, const Arguments &...arguments) {
-    if (callback) {
-        callback(arguments...);
-    }
-}
-
 /// The finalizer of SplitMix64.
 inline std::uint64_t mix(std::uint64_t word) {
     word = (word ^ word >> 30) * 0xBF58476D1CE4E5B9;
     word = (word ^ word >> 27) * 0x94D049BB133111EB;
     return word ^ word >> 31;
 }
+
+/// Agrona's hash of a long, so that choices are the same as in Java.
+inline std::uint32_t hashOf(std::uint64_t value) { return static_cast<std::uint32_t>(mix(value) ^ mix(value) >> 32); }
+
+/// From 0 to count - 1.
+inline std::size_t indexByHash(std::uint64_t value, std::int64_t count) {
+    return static_cast<std::size_t>((static_cast<std::int32_t>(hashOf(value)) % count + count) % count);
+}
+
+inline std::int64_t nominalBytes(const Reposition &segment, std::int64_t extentBytes) {
+    return segment.segmentBytes != 0 ? segment.segmentBytes : extentBytes / std::max<int>(1, segment.resiliency.dataShards);
+}
+
+/// After it, a page of a listing is requested again.
+constexpr std::chrono::seconds kPageTimeout{5};
 
 /// The pause before what has failed is tried again: twice as long each time.
 class Backoff {

@@ -2,7 +2,9 @@
 
 #include "copies.hpp"
 #include "move_picker.hpp"
+#include "pool_mode_listing.hpp"
 #include "quotas.hpp"
+#include "spread/spread_publisher.hpp"
 
 namespace stowage {
 
@@ -29,10 +31,12 @@ struct ExtentProtocol::Core {
 
     void onDisconnected();
     void stop(const std::optional<Refusal> &refusal);
+    void forgetChunks();
     int pollConnect();
     void onConnectRefused(const reply::Verdict &verdict);
     void becomeReady(std::int64_t usedVersion);
     int pollHeartbeat();
+    void onLoads(const reply::Loads &news);
     void onMoves(const reply::Heartbeat &answer);
     void onStanding(const reply::Standing &standing, Time sent);
     void renewLease(Time sent);
@@ -49,10 +53,13 @@ struct ExtentProtocol::Core {
     void on(const reply::Allowance &news);
     void on(const reply::ReportWanted &news);
     void on(const ChunkStatus &news);
-    void on(const reply::Chunks &page) { tell(settings.onChunks, page.rows, page.next); }
+    void on(const reply::Chunks &page);
+    void on(const reply::Pools &page) { poolModes.onReply(page); }
+    void on(const reply::SafetyChanged &news) { listing.onSafetyVersion(news.version); }
     void on(const reply::LeaseOwners &answer) { tell(settings.onLeaseOwners, answer.request, answer.ranked); }
     void on(const reply::LeaseHint &news) { tell(settings.onLeaseHint, news.chunk, news.mayOwn); }
-    void on(const reply::Capabilities &news) { tell(settings.onCapabilities, news.enabled); }
+    void on(const reply::Capabilities &news);
+    void on(const reply::ChunkCapabilities &news);
 
     // core_requests.cpp: from the sending of a request to its end
 
@@ -78,6 +85,10 @@ struct ExtentProtocol::Core {
     Quotas quotas{settings};
     RepositionQueue queue;
     MovePicker picker{settings, queue, reports};
+    ChunkPages listing{outbox};
+    PoolModeListing poolModes{settings, outbox};
+    std::optional<SpreadMonitor> monitor;  ///< Set by reportSpread().
+    SpreadPublisher spread{settings, outbox, queue, picker};
 
     std::map<std::int64_t, Request> inFlight;       ///< By correlation id, so the oldest is the first.
     std::map<std::int64_t, std::int64_t> deferred;  ///< Their versions.
@@ -97,6 +108,7 @@ struct ExtentProtocol::Core {
     DiskFindings findings;
     std::int64_t heldTopologyVersion = 0;
     std::int64_t plan = 0;
+    bool takesMoves = settings.onMoves || settings.movable;
     bool hasToldMoves = false;
 
     /// Slots may be used for the server's session time after the last command was *sent* that it has answered. The server counts
@@ -110,6 +122,8 @@ struct ExtentProtocol::Core {
     reply::Topology topology{-1, -1};
     std::optional<Modes> modes;
     std::optional<std::uint32_t> performanceLoadPpm;
+    std::uint64_t capabilities = 0;
+    std::uint64_t chunkCapabilities = 0;
 };
 
 }  // namespace stowage

@@ -17,12 +17,19 @@ int ExtentProtocol::Core::step() {
     work += reports.expireDeltas(now);
     work += expireLease(now);
     if (state != State::Ready) {
+        forgetChunks();
         return work + pollConnect();
     }
     work += pollHeartbeat();
     work += reports.sendDeltas(now);
     work += copies.poll(now);
-    work += picker.poll(extentBytes);
+    work += listing.poll(now);
+    if (monitor) {
+        work += monitor->poll(now);
+        work += spread.poll(*monitor, now);
+    }
+    work += poolModes.poll(now);
+    work += picker.poll(now, extentBytes);
     work += queue.poll(now);
     return work + reports.poll(now, [this](std::int64_t version) { return isAnyBelow(version); });
 }
@@ -36,7 +43,18 @@ void ExtentProtocol::Core::onDisconnected() {
     reports.onDisconnected();
     copies.onDisconnected();
     queue.onDisconnected();
+    poolModes.onDisconnected();
+    forgetChunks();
     mustRaiseVersion |= expireRequests(Time::max()) > 0;
+}
+
+/// The session has ended, or the server has forgotten this extent manager: events may be missed.
+void ExtentProtocol::Core::forgetChunks() {
+    listing.restart();
+    spread.onDisconnected();
+    if (monitor) {
+        monitor->onDisconnected();
+    }
 }
 
 void ExtentProtocol::Core::stop(const std::optional<Refusal> &refusal) {
@@ -78,6 +96,8 @@ void ExtentProtocol::Core::on(const reply::Connected &answer) {
     extentBytes = answer.extentBytes;
     thinBlockBytes = answer.thinBlockBytes;
     on(answer.standing.topology);
+    on(reply::Capabilities{answer.capabilities});
+    on(reply::ChunkCapabilities{answer.standing.chunkCapabilities.value_or(chunkCapabilities)});
     if (answer.standing.isReportWanted) {
         reports.want();
     }
@@ -139,7 +159,7 @@ int ExtentProtocol::Core::pollHeartbeat() {
     }
     const Missing &missing = queue.missing();
     const Offer offer = outbox.heartbeat({heldTopologyVersion, needsRecover || missing.slotsNeeded > 0,
-                                          settings.onMoves || settings.movable, missing, findings,
+                                          takesMoves, monitor.has_value(), missing, findings,
                                           quotas.news(outbox.maxEntries())});
     if (!offer) {
         // A late answer to the beat before must not count for the quotas that were listed for this one.
@@ -158,12 +178,15 @@ void ExtentProtocol::Core::on(const reply::Heartbeat &answer) {
         return;
     }
     const Time sent = std::exchange(heartbeat, {}).sent;
+    listing.onSafetyVersion(answer.safetyVersion);
+    poolModes.onVersion(answer.loads.modesVersion);
     if (answer.verdict.result != ResultCode::OK) {
         onResult(answer.verdict);
         return;
     }
     on(answer.standing.topology);
-    on(answer.loads);
+    onLoads(answer.loads);
+    on(reply::ChunkCapabilities{answer.standing.chunkCapabilities.value_or(chunkCapabilities)});
     // One that is under way may well be what is wanted; the next beat asks again.
     if (answer.standing.isReportWanted && reports.isIdle()) {
         reports.want();
@@ -174,17 +197,19 @@ void ExtentProtocol::Core::on(const reply::Heartbeat &answer) {
     for (const reply::Allowance &quota : answer.quotas) {
         quotas.onAllowed(quota);
     }
-    if (settings.onMoves || settings.movable) {
-        onMoves(answer);
-    }
+    onMoves(answer);
 }
 
 void ExtentProtocol::Core::onMoves(const reply::Heartbeat &answer) {
-    if (std::exchange(plan, answer.plan) != answer.plan) {
+    const std::int64_t newest = takesMoves ? answer.plan : 0;
+    if (std::exchange(plan, newest) != newest) {
         picker.onPlan(plan);
         if (std::exchange(hasToldMoves, false)) {
             tell(settings.onMovesVoid);
         }
+    }
+    if (!takesMoves) {
+        return;
     }
     for (const reply::Move &move : answer.moves) {
         hasToldMoves = true;
@@ -234,7 +259,7 @@ void ExtentProtocol::Core::on(const reply::Verdict &verdict) {
         heartbeat = {};
     } else if (inFlight.count(verdict.request) != 0) {
         endWithoutGrant(verdict);
-    } else if (!copies.onReply(verdict) && !reports.onReply(verdict, now)) {
+    } else if (!copies.onReply(verdict) && !spread.onReply(verdict) && !reports.onReply(verdict, now)) {
         // It comes too late.
         return;
     }
@@ -271,6 +296,14 @@ void ExtentProtocol::Core::on(const reply::Topology &news) {
 }
 
 void ExtentProtocol::Core::on(const reply::Loads &news) {
+    poolModes.onVersion(news.modesVersion);
+    onLoads(news);
+    if (news.capacityLoadPpm && news.performanceLoadPpm) {
+        tell(settings.onModeCause, *news.capacityLoadPpm, *news.performanceLoadPpm);
+    }
+}
+
+void ExtentProtocol::Core::onLoads(const reply::Loads &news) {
     if (!modes || modes->migrate != news.modes.migrate || modes->drain != news.modes.drain ||
         modes->elevate != news.modes.elevate) {
         modes = news.modes;
@@ -279,6 +312,18 @@ void ExtentProtocol::Core::on(const reply::Loads &news) {
     if (news.performanceLoadPpm && news.performanceLoadPpm != performanceLoadPpm) {
         performanceLoadPpm = news.performanceLoadPpm;
         tell(settings.onPerformanceLoad, *news.performanceLoadPpm);
+    }
+}
+
+void ExtentProtocol::Core::on(const reply::Capabilities &news) {
+    if (std::exchange(capabilities, news.enabled) != news.enabled) {
+        tell(settings.onCapabilities, news.enabled);
+    }
+}
+
+void ExtentProtocol::Core::on(const reply::ChunkCapabilities &news) {
+    if (std::exchange(chunkCapabilities, news.enabled) != news.enabled) {
+        tell(settings.onChunkCapabilities, news.enabled);
     }
 }
 
@@ -298,7 +343,14 @@ void ExtentProtocol::Core::on(const reply::ReportWanted &news) {
 
 void ExtentProtocol::Core::on(const ChunkStatus &news) {
     queue.onChunkChanged(news.chunk);
+    listing.onStateChanged(news);
     tell(settings.onChunkChanged, news);
+}
+
+void ExtentProtocol::Core::on(const reply::Chunks &page) {
+    if (!listing.onReply(page)) {
+        tell(settings.onChunks, page.rows, page.next);
+    }
 }
 
 }  // namespace stowage

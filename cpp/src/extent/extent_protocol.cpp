@@ -119,6 +119,30 @@ std::uint64_t ExtentProtocol::postponeReposition(Reposition reposition) { return
 bool ExtentProtocol::removeReposition(std::uint64_t ticket) { return core_->queue.remove(ticket); }
 const Reposition *ExtentProtocol::findReposition(std::uint64_t ticket) const { return core_->queue.find(ticket); }
 void ExtentProtocol::withdrawMove(std::uint64_t extent) { core_->picker.withdraw(extent); }
+void ExtentProtocol::takeMoves(bool takes) { core_->takesMoves = takes; }
+
+ChunkListing &ExtentProtocol::chunkListing() { return core_->listing; }
+
+void ExtentProtocol::reportSpread(ExtentIndex &extents, std::function<bool(std::uint32_t)> isVerified) {
+    require(isVerified != nullptr, "reportSpread needs a function that returns whether a chunk's disk is verified");
+    if (core_->monitor || extents.records_->observer) {
+        throw std::logic_error("spread is already being reported; call reportSpread once for a client and an index");
+    }
+    SpreadMonitor &monitor = core_->monitor.emplace(extents.records_, std::move(isVerified), core_->listing);
+    if (core_->settings.movable) {
+        core_->picker.repairSpread(monitor);
+    }
+}
+
+bool ExtentProtocol::isInMaintenance(std::uint32_t chunk) const {
+    const ChunkLocation *const location = core_->monitor ? core_->monitor->chunk(chunk) : nullptr;
+    return location != nullptr && location->status.isolation == Isolation::MAINTENANCE;
+}
+
+void ExtentProtocol::tieringBacklog(std::uint32_t pool, std::uint64_t sinkBytes, std::uint32_t sinksRefused,
+                                    std::uint32_t pinsRefused) {
+    core_->spread.tieringBacklog(pool, {sinkBytes, sinksRefused, pinsRefused});
+}
 
 void ExtentProtocol::endReposition(std::int64_t number, bool succeeded) {
     if (const std::uint64_t ticket = core_->copies.end(number, succeeded); ticket != 0) {
@@ -141,6 +165,7 @@ Offer ExtentProtocol::findLeaseOwners(const std::vector<std::uint32_t> &chunks) 
 }
 
 void ExtentProtocol::needsRecover(bool isNeeded) {
+    core_->spread.needsRecover(isNeeded);
     if (std::exchange(core_->needsRecover, isNeeded) != isNeeded) {
         core_->lastBeat.reset();
     }

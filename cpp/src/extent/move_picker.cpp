@@ -17,8 +17,6 @@ constexpr int kIdlePlans = 10;
 
 constexpr int kLooksPerPoll = 256;
 
-std::uint32_t hashOf(std::uint64_t value) { return static_cast<std::uint32_t>(mix(value) ^ mix(value) >> 32); }
-
 }  // namespace
 
 bool MovePicker::Share::wantsMore() const {
@@ -27,7 +25,28 @@ bool MovePicker::Share::wantsMore() const {
 
 MovePicker::MovePicker(const Settings &settings, RepositionQueue &queue, Reports &reports)
     : settings_(settings), queue_(queue), reports_(reports) {
-    queue.onMove = [this](const Reposition &move, RepositionQueue::Fate fate, std::uint32_t to) { onFate(move, fate, to); };
+    queue.onMove = [this](const Reposition &move, RepositionQueue::Fate fate, std::uint32_t to) {
+        onFate(move, fate, to);
+        for (GoalPicker &goal : goals_) {
+            goal.onFate(move, fate, to);
+        }
+    };
+}
+
+void MovePicker::repairSpread(SpreadMonitor &monitor) {
+    monitor_ = &monitor;
+    for (const MoveGoal::Value goal : {MoveGoal::SPREAD, MoveGoal::LOCALITY}) {
+        goals_.emplace_back(goal, settings_, monitor, queue_, [this](std::uint64_t extent) { return isPicked(extent); });
+    }
+}
+
+int MovePicker::movedForSpread(std::uint32_t pool, Tier::Value tier) const {
+    return goals_.empty() ? 0 : goals_.front().moved(pool, tier);
+}
+
+bool MovePicker::isPicked(std::uint64_t extent) const {
+    return picks_.count(extent) != 0 ||
+           std::any_of(goals_.begin(), goals_.end(), [&](const GoalPicker &goal) { return goal.isPicked(extent); });
 }
 
 void MovePicker::onPlan(std::int64_t plan) {
@@ -59,9 +78,21 @@ void MovePicker::withdraw(std::uint64_t extent) {
     if (const auto found = picks_.find(extent); found != picks_.end()) {
         queue_.withdraw(found->second.ticket);
     }
+    for (GoalPicker &goal : goals_) {
+        goal.withdraw(extent);
+    }
 }
 
-int MovePicker::poll(std::int64_t extentBytes) {
+int MovePicker::poll(Time now, std::int64_t extentBytes) {
+    int work = 0;
+    for (GoalPicker &goal : goals_) {
+        work += goal.poll(now, extentBytes);
+    }
+    return work + pickForBalance(extentBytes);
+}
+
+/// Lists one chunk at most: the walk over its extents may be long.
+int MovePicker::pickForBalance(std::int64_t extentBytes) {
     int looks = 0;
     for (bool hasListed = false; !due_.empty() && looks < kLooksPerPoll; looks++) {
         const std::shared_ptr<Share> share = due_.front();
@@ -70,6 +101,9 @@ int MovePicker::poll(std::int64_t extentBytes) {
             due_.pop_front();
         } else if (share->untried) {
             pick(share, draw(*share), extentBytes);
+            if (share->untried->empty() && !std::exchange(share->isSecondRound, true)) {
+                share->untried = std::move(share->local);
+            }
         } else if (std::exchange(hasListed, true)) {
             break;
         } else {
@@ -88,28 +122,31 @@ int MovePicker::poll(std::int64_t extentBytes) {
 std::uint64_t MovePicker::draw(Share &share) const {
     std::vector<std::uint64_t> &extents = *share.untried;
     const std::uint64_t seed = std::uint64_t{hashOf(static_cast<std::uint64_t>(plan_)) + share.chunk} << 32 | extents.size();
-    const auto count = static_cast<std::int64_t>(extents.size());
-    const auto index = static_cast<std::size_t>((static_cast<std::int32_t>(hashOf(seed)) % count + count) % count);
+    const std::size_t index = indexByHash(seed, static_cast<std::int64_t>(extents.size()));
     const std::uint64_t extent = std::exchange(extents[index], extents.back());
     extents.pop_back();
     return extent;
 }
 
 void MovePicker::pick(const std::shared_ptr<Share> &share, std::uint64_t extent, std::int64_t extentBytes) {
-    if (picks_.count(extent) != 0 || moved_.count({extent, share->chunk}) != 0) {
+    if (isPicked(extent) || moved_.count({extent, share->chunk}) != 0) {
+        return;
+    }
+    if (!share->isSecondRound && monitor_ != nullptr && monitor_->isLocal(extent, share->chunk)) {
+        share->local.push_back(extent);
         return;
     }
     std::optional<Reposition> move = settings_.movable(extent, share->chunk);
     if (!move || move->spaceClass.tier != share->tier) {
         return;
     }
-    const std::int64_t bytes =
-        move->segmentBytes != 0 ? move->segmentBytes : extentBytes / std::max<int>(1, move->resiliency.dataShards);
+    const std::int64_t bytes = nominalBytes(*move, extentBytes);
     if (bytes / 2 > share->leftBytes) {
         // Moving it would miss the share by more than leaving it.
         return;
     }
     move->kind = Reposition::Kind::Balance;
+    move->goal = MoveGoal::NONE;
     move->extent = extent;
     move->replace = share->chunk;
     picks_[extent] = {share, queue_.add(std::move(*move), false), bytes};
@@ -143,7 +180,8 @@ void MovePicker::onFate(const Reposition &move, RepositionQueue::Fate fate, std:
         case RepositionQueue::Fate::Dropped:
             share->waiting--;
             share->leftBytes += bytes;
-            share->isClosed |= move.reason == Reason::NOTHING_TO_BALANCE || ++share->refusals >= kMaxRefusals;
+            share->isClosed |= move.reason == Reason::NOTHING_TO_BALANCE ||
+                               (move.reason == Reason::REPLICA_IS_LOCAL && share->isSecondRound) || ++share->refusals >= kMaxRefusals;
             schedule(share);
             break;
     }

@@ -2,23 +2,28 @@
 
 #include "reports.hpp"
 #include "reposition_queue.hpp"
+#include "spread/goal_picker.hpp"
 
 namespace stowage {
 
 /// Picks the segments that balance moves, and queues them: a few of each chunk at a time, and one of an extent. A segment that is
 /// refused gives its turn to another; each is tried once a plan, and each plan tries them in another order. One that was moved
-/// stays where it is while the run lasts.
+/// stays where it is while the run lasts, and replicas on their attached node are tried last.
+///
+/// With a SpreadMonitor it first picks the moves for spread, then those for locality.
 class MovePicker {
 public:
     MovePicker(const Settings &settings, RepositionQueue &queue, Reports &reports);
+
+    void repairSpread(SpreadMonitor &monitor);
+    [[nodiscard]] int movedForSpread(std::uint32_t pool, Tier::Value tier) const;
 
     /// What is left of the plan before is void.
     void onPlan(std::int64_t plan);
     void onMoves(const reply::Move &move);
     void withdraw(std::uint64_t extent);
 
-    /// Lists one chunk at most: the walk over its extents may be long.
-    int poll(std::int64_t extentBytes);
+    int poll(Time now, std::int64_t extentBytes);
 
 private:
     /// What should leave a tier of a chunk in one plan.
@@ -27,6 +32,8 @@ private:
         Tier::Value tier = Tier::CAPACITY;
         std::int64_t leftBytes = 0;
         std::optional<std::vector<std::uint64_t>> untried;  ///< Extents; listed when they are needed.
+        std::vector<std::uint64_t> local;                   ///< Local replicas that the first round has passed over.
+        bool isSecondRound = false;
         int waiting = 0;
         int refusals = 0;
         int failures = 0;
@@ -43,6 +50,8 @@ private:
         std::int64_t bytes;
     };
 
+    int pickForBalance(std::int64_t extentBytes);
+    [[nodiscard]] bool isPicked(std::uint64_t extent) const;
     void onFate(const Reposition &move, RepositionQueue::Fate fate, std::uint32_t destination);
     std::uint64_t draw(Share &share) const;
     void pick(const std::shared_ptr<Share> &share, std::uint64_t extent, std::int64_t extentBytes);
@@ -58,6 +67,8 @@ private:
     std::int64_t plan_ = 0;
     int idlePlans_ = 0;
     bool isReportDue_ = false;
+    const SpreadMonitor *monitor_ = nullptr;
+    std::deque<GoalPicker> goals_;  ///< Spread, then locality; none without a monitor.
 };
 
 }  // namespace stowage

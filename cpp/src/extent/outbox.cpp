@@ -6,10 +6,12 @@
 #include <stowage_codecs/EndRepositions.h>
 #include <stowage_codecs/FreeForAllocation.h>
 #include <stowage_codecs/LeaseOwnerQuery.h>
+#include <stowage_codecs/PoolsQuery.h>
 #include <stowage_codecs/RemoveExtents.h>
 #include <stowage_codecs/ReportSpaceBegin.h>
 #include <stowage_codecs/ReportSpaceEnd.h>
 #include <stowage_codecs/ReportSpaceRows.h>
+#include <stowage_codecs/ReportSpread.h>
 #include <stowage_codecs/ReservationsQuery.h>
 #include <stowage_codecs/ReserveForAllocation.h>
 #include <stowage_codecs/ReserveForReposition.h>
@@ -76,6 +78,23 @@ void put(Group &group, const Row &row) {
         .rxBytes(field(row.holding.rxBytes));
 }
 
+void put(codecs::Survival &survival, const int (&extents)[4]) {
+    survival.none(field(extents[0])).one(field(extents[1])).two(field(extents[2])).more(field(extents[3]));
+}
+
+void put(codecs::ReportSpread::Rows &entry, const SpreadReport::Row &row) {
+    entry.next().pool(row.pool).tier(row.tier).unreadable(field(row.unreadable)).degraded(field(row.degraded));
+    put(entry.chunks(), row.survival[0]);
+    put(entry.nodes(), row.survival[1]);
+    put(entry.bricks(), row.survival[2]);
+    put(entry.racks(), row.survival[3]);
+    put(entry.zones(), row.survival[4]);
+    entry.movesWaiting(field(row.spread.waiting)).movesRefused(field(row.spread.refused)).movesDone(field(row.movesDone));
+    entry.rebuilds(field(row.rebuilds)).local(field(row.local)).remote(field(row.remote));
+    entry.localityWaiting(field(row.locality.waiting)).localityRefused(field(row.locality.refused));
+    entry.sinkBytes(row.tiering.sinkBytes).sinksRefused(row.tiering.sinksRefused).pinsRefused(row.tiering.pinsRefused);
+}
+
 std::vector<Row> rowsOf(const std::vector<Delta> &deltas) {
     std::vector<Row> rows;
     for (const auto &[kind, key, segments, bytes] : deltas) {
@@ -132,6 +151,7 @@ Offer Outbox::heartbeat(const Beat &beat) {
     return send<codecs::EmHeartbeat>(beat.quotas.size(), [&](auto &message) {
         const auto &[stale, gone, unknown, failing] = beat.findings;
         message.topologyVersion(beat.topologyVersion).needsRecover(flag(beat.needsRecover)).takesMoves(flag(beat.takesMoves));
+        message.reportsSpread(flag(beat.reportsSpread));
         message.missingAtRisk(field(beat.missing.byRedundancyLeft[0]))
             .missingOneLeft(field(beat.missing.byRedundancyLeft[1]))
             .missingMoreLeft(field(beat.missing.byRedundancyLeft[2]))
@@ -164,7 +184,7 @@ Offer Outbox::reserve(std::int64_t version, const std::vector<Allocation> &items
         for (const Allocation &item : items) {
             put(put(entry.next(), item.spaceClass), item.resiliency).extents(item.extents).purpose(item.purpose);
             entry.segmentBytes(field(item.segmentBytes)).pool(item.pool).prefer(item.prefer).preferZone(item.preferZone);
-            entry.partial(flag(item.partial)).strictSpread(flag(item.strictSpread));
+            entry.partial(flag(item.partial)).strictSpread(flag(item.strictSpread)).localNode(item.localNode);
             put(entry.excludeCount(field(item.exclude.size())), item.exclude);
             put(entry.existingCount(field(item.existing.size())), item.existing);
         }
@@ -184,7 +204,7 @@ Offer Outbox::reposition(std::int64_t version, const std::vector<const Repositio
             put(put(entry.next(), item->spaceClass), item->resiliency).segmentBytes(field(item->segmentBytes));
             entry.replace(item->replace).prefer(item->prefer).preferZone(item->preferZone);
             entry.redundancyLeft(item->redundancyLeft).volumePriority(item->volumePriority);
-            entry.forBalance(flag(item->kind == Reposition::Kind::Balance));
+            entry.forBalance(flag(item->isForBalance())).goal(item->goal).localNode(item->localNode);
             put(entry.sourcesCount(field(item->sources.size())), item->sources);
             put(entry.excludeCount(field(item->exclude.size())), item->exclude);
         }
@@ -206,10 +226,14 @@ Offer Outbox::beginReport(std::int64_t version) {
     return send<codecs::ReportSpaceBegin>(0, [&](auto &message) { message.version(version); });
 }
 
-Offer Outbox::reportRows(std::int64_t version, const Row *rows, std::size_t count) {
+Offer Outbox::reportRows(std::int64_t version, const Row *rows, std::size_t count,
+                         const std::function<std::int64_t(std::uint32_t, SpaceClass)> &localBytes) {
     return send<codecs::ReportSpaceRows>(count, [&](auto &message) {
         auto &entries = message.version(version).rowsCount(field(count));
-        std::for_each_n(rows, count, [&](const Row &row) { put(entries, row); });
+        std::for_each_n(rows, count, [&](const Row &row) {
+            put(entries, row);
+            entries.localBytes(field(localBytes ? localBytes(row.key.chunk(), row.key.spaceClass()) : 0));
+        });
     });
 }
 
@@ -255,6 +279,25 @@ Offer Outbox::endRepositions(const std::vector<Ended> &ended) {
             entries.next().first(range.first).last(range.last);
         }
     });
+}
+
+Offer Outbox::reportSpread(const SpreadReport &report) {
+    constexpr std::size_t kEntriesPerRow = codecs::ReportSpread::Rows::sbeBlockLength() / kEntryLength + 1;
+    return send<codecs::ReportSpread>(report.rows.size() * kEntriesPerRow + report.answers.size(), [&](auto &message) {
+        auto &rows = message.safetyVersion(report.safetyVersion).rowsCount(field(report.rows.size()));
+        for (const SpreadReport::Row &row : report.rows) {
+            put(rows, row);
+        }
+        auto &checks = message.checksCount(field(report.answers.size()));
+        for (const SpreadReport::Answer &answer : report.answers) {
+            checks.next().check(field(answer.check)).example(field(answer.example)).unreadable(field(answer.unreadable));
+            checks.unverified(field(answer.unverified)).lastCopy(field(answer.lastCopy));
+        }
+    });
+}
+
+Offer Outbox::queryPools(std::uint32_t after) {
+    return send<codecs::PoolsQuery>(0, [&](auto &message) { message.after(after); });
 }
 
 Offer Outbox::queryChunks(std::uint32_t after) {

@@ -3,6 +3,7 @@
 #include "../frame.hpp"
 #include "frame_sink.hpp"
 #include "ledger.hpp"
+#include "spread/spread_report.hpp"
 
 namespace stowage {
 
@@ -46,6 +47,7 @@ struct Beat {
     std::int64_t topologyVersion = 0;
     bool needsRecover = false;
     bool takesMoves = false;
+    bool reportsSpread = false;
     Missing missing;
     DiskFindings findings;
     std::vector<Quota> quotas;
@@ -73,11 +75,14 @@ public:
     Offer reposition(std::int64_t version, const std::vector<const Reposition *> &items);
     Offer giveBack(const Segment *segments, std::size_t count);
     Offer beginReport(std::int64_t version);
-    Offer reportRows(std::int64_t version, const Row *rows, std::size_t count);
+    Offer reportRows(std::int64_t version, const Row *rows, std::size_t count,
+                     const std::function<std::int64_t(std::uint32_t, SpaceClass)> &localBytes);
     Offer endReport(std::int64_t version, std::uint64_t checksum, std::size_t rowCount, std::uint64_t widths);
     Offer delta(std::int64_t version, const std::vector<Delta> &deltas);
     Offer endRepositions(const std::vector<Ended> &ended);
+    Offer reportSpread(const SpreadReport &report);
     Offer queryChunks(std::uint32_t after);
+    Offer queryPools(std::uint32_t after);
     Offer findLeaseOwners(const std::vector<std::uint32_t> &chunks);
 
 private:

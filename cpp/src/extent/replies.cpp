@@ -1,8 +1,10 @@
 #include "replies.hpp"
 
+#include "../ip_address.hpp"
 #include "frame_sink.hpp"
 
 #include <stowage_codecs/CapabilityEnabled.h>
+#include <stowage_codecs/ChunkCapabilitiesEnabled.h>
 #include <stowage_codecs/ChunkStateChanged.h>
 #include <stowage_codecs/ChunksReply.h>
 #include <stowage_codecs/CommandReply.h>
@@ -11,15 +13,15 @@
 #include <stowage_codecs/LeaseOwnerHint.h>
 #include <stowage_codecs/LeaseOwnerReply.h>
 #include <stowage_codecs/ModeChanged.h>
+#include <stowage_codecs/PoolsReply.h>
 #include <stowage_codecs/ReportSpaceReply.h>
 #include <stowage_codecs/ReportWanted.h>
 #include <stowage_codecs/ReservationsReply.h>
 #include <stowage_codecs/ReserveForAllocationReply.h>
 #include <stowage_codecs/ReserveForRepositionReply.h>
+#include <stowage_codecs/SafetyChanged.h>
 #include <stowage_codecs/SlotsFreed.h>
 #include <stowage_codecs/TopologyChanged.h>
-
-#include <arpa/inet.h>
 
 #include <algorithm>
 
@@ -29,6 +31,9 @@ namespace {
 constexpr auto kTrue = codecs::BooleanType::TRUE;
 
 std::int64_t bytesOf(std::uint64_t field) { return static_cast<std::int64_t>(field); }
+
+/// An older server sends no version, which reads as a negative number.
+std::int64_t versionOf(std::int64_t field) { return std::max<std::int64_t>(0, field); }
 Reason::Value reasonOf(Reason::Value field) { return field == Reason::NULL_VALUE ? Reason::NONE : field; }
 
 template <typename Number>
@@ -43,19 +48,25 @@ Verdict verdictOf(Message &message) {
 }
 
 template <typename Message>
-Standing standingOf(const Message &message) {
+Standing standingOf(Message &message) {
     const auto timeoutMs = unlessNull(message.sessionTimeoutMs(), Message::sessionTimeoutMsNullValue());
     return {{message.topologyVersion(), message.nodeMapVersion()},
             message.reportWanted() == kTrue,
             unlessNull(message.repositions(), Message::repositionsNullValue()).value_or(0),
             std::chrono::milliseconds(timeoutMs.value_or(0)),
-            timeoutMs ? std::optional(message.expiredReposition()) : std::nullopt};
+            timeoutMs ? std::optional(message.expiredReposition()) : std::nullopt,
+            message.enabledChunkCapabilitiesInActingVersion() ? std::optional(message.enabledChunkCapabilities()) : std::nullopt};
+}
+
+template <typename Entry>
+Modes modesOf(const Entry &entry) {
+    return {entry.migrate(), entry.drain(), entry.elevate() == kTrue};
 }
 
 template <typename Message>
 Loads loadsOf(const Message &message) {
-    return {{message.migrate(), message.drain(), message.elevate() == kTrue},
-            unlessNull(message.performanceLoadPpm(), Message::performanceLoadPpmNullValue())};
+    return {modesOf(message), unlessNull(message.performanceLoadPpm(), Message::performanceLoadPpmNullValue()),
+            versionOf(message.modesVersion())};
 }
 
 template <typename Entry>
@@ -82,14 +93,21 @@ Segment granted(std::uint32_t chunk, std::uint64_t bytes) {
     return {chunk, {}, bytesOf(bytes), 0};
 }
 
-std::string textOf(const codecs::IpAddress &ip) {
-    in6_addr address{};
-    for (int i = 0; i < 16; i++) {
-        address.s6_addr[i] = static_cast<std::uint8_t>((i < 8 ? ip.high() : ip.low()) >> (56 - i % 8 * 8));
+ChunkInfo infoOf(codecs::ChunksReply::Rows &row) {
+    ChunkInfo info{statusOf(row), formatIp({row.ip().high(), row.ip().low()}), row.port(), row.node(), row.pool()};
+    if (row.zoneInActingVersion()) {
+        info.zone = row.zone();
+        info.rack = row.rack();
+        info.brick = row.brick();
+        info.stopping = row.stopping();
     }
-    char text[INET6_ADDRSTRLEN] = {};
-    return IN6_IS_ADDR_V4MAPPED(&address) ? inet_ntop(AF_INET, &address.s6_addr[12], text, sizeof text)
-                                          : inet_ntop(AF_INET6, &address, text, sizeof text);
+    info.incarnation = row.incarnation();
+    info.capabilities = row.capabilities();
+    info.capacityBytes = bytesOf(row.capacityBytes());
+    info.capacityAllocated = bytesOf(row.capacityAllocated());
+    info.performanceBytes = bytesOf(row.performanceBytes());
+    info.performanceAllocated = bytesOf(row.performanceAllocated());
+    return info;
 }
 
 Any read(codecs::CommandReply &message) { return verdictOf(message); }
@@ -98,14 +116,21 @@ Any read(codecs::LeaseOwnerReply &message) { return LeaseOwners{message.header()
 Any read(codecs::LeaseOwnerHint &message) { return LeaseHint{message.chunk(), message.preferred() == message.chunk()}; }
 Any read(codecs::ReportWanted &message) { return ReportWanted{message.em()}; }
 Any read(codecs::CapabilityEnabled &message) { return Capabilities{message.capabilities()}; }
+Any read(codecs::ChunkCapabilitiesEnabled &message) { return ChunkCapabilities{message.capabilities()}; }
 Any read(codecs::TopologyChanged &message) { return Topology{message.topologyVersion(), message.nodeMapVersion()}; }
-Any read(codecs::ModeChanged &message) { return loadsOf(message); }
+Any read(codecs::SafetyChanged &message) { return SafetyChanged{message.safetyVersion()}; }
 Any read(codecs::SlotsFreed &message) { return allowanceOf(message); }
 Any read(codecs::ChunkStateChanged &message) { return statusOf(message); }
 
+Any read(codecs::ModeChanged &message) {
+    Loads loads = loadsOf(message);
+    loads.capacityLoadPpm = unlessNull(message.capacityLoadPpm(), codecs::ModeChanged::capacityLoadPpmNullValue());
+    return loads;
+}
+
 Any read(codecs::ConnectEmReply &message) {
     return Connected{verdictOf(message), standingOf(message), message.lastVersion(), bytesOf(message.extentBytes()),
-                     bytesOf(message.thinBlockBytes())};
+                     bytesOf(message.thinBlockBytes()), message.enabledCapabilities()};
 }
 
 Any read(codecs::ReservationsReply &message) {
@@ -115,7 +140,8 @@ Any read(codecs::ReservationsReply &message) {
 }
 
 Any read(codecs::EmHeartbeatReply &message) {
-    Heartbeat beat{verdictOf(message), standingOf(message), loadsOf(message), message.plan(), {}, {}};
+    Heartbeat beat{verdictOf(message), standingOf(message), loadsOf(message), message.plan(),
+                   versionOf(message.safetyVersion()), {}, {}};
     message.quotas().forEach([&](auto &quota) { beat.quotas.push_back(allowanceOf(quota)); });
     message.moves().forEach([&](auto &move) { beat.moves.push_back({move.source(), move.tier(), bytesOf(move.bytes())}); });
     return beat;
@@ -147,9 +173,15 @@ Any read(codecs::ReserveForRepositionReply &message) {
 }
 
 Any read(codecs::ChunksReply &message) {
-    Chunks page{{}, message.next()};
-    message.rows().forEach(
-        [&](auto &row) { page.rows.push_back({statusOf(row), textOf(row.ip()), row.port(), row.node(), row.pool()}); });
+    Chunks page{message.header().correlationId(),   message.header().result(),            message.next(),
+                versionOf(message.safetyVersion()), versionOf(message.topologyVersion()), {}};
+    message.rows().forEach([&](auto &row) { page.rows.push_back(infoOf(row)); });
+    return page;
+}
+
+Any read(codecs::PoolsReply &message) {
+    Pools page{message.header().correlationId(), message.header().result(), message.next(), {}};
+    message.rows().forEach([&](auto &row) { page.rows.emplace_back(row.pool(), modesOf(row)); });
     return page;
 }
 
@@ -186,7 +218,8 @@ Any decode(const Frame &frame) {
                          codecs::SlotsFreed, codecs::EmHeartbeatReply, codecs::ReportSpaceReply, codecs::ConnectEmReply,
                          codecs::ReservationsReply, codecs::ChunksReply, codecs::LeaseOwnerReply, codecs::LeaseOwnerHint,
                          codecs::ReportWanted, codecs::CapabilityEnabled, codecs::TopologyChanged, codecs::ModeChanged,
-                         codecs::ChunkStateChanged>(frame);
+                         codecs::ChunkStateChanged, codecs::PoolsReply, codecs::SafetyChanged,
+                         codecs::ChunkCapabilitiesEnabled>(frame);
     } catch (const std::runtime_error &damage) {
         throw BadFrame("message " + std::to_string(frame.templateId()) + " is damaged (" + damage.what() + ")");
     }

@@ -32,6 +32,7 @@ struct Standing {
     std::size_t repositions;                   ///< That hold slots; 0 also where none are counted.
     std::chrono::milliseconds sessionTimeout;  ///< 0: slots are never taken back.
     std::optional<std::int64_t> expiredReposition;
+    std::optional<std::uint64_t> chunkCapabilities;  ///< A server before 0.4 sends none.
 };
 
 struct Connected {
@@ -40,6 +41,7 @@ struct Connected {
     std::int64_t lastVersion;
     std::int64_t extentBytes;
     std::int64_t thinBlockBytes;
+    std::uint64_t capabilities;
 };
 
 struct Reservations {
@@ -58,6 +60,8 @@ struct Allowance {
 struct Loads {
     Modes modes;
     std::optional<std::uint32_t> performanceLoadPpm;
+    std::int64_t modesVersion;                       ///< 0 below feature level 4.
+    std::optional<std::uint32_t> capacityLoadPpm{};  ///< Only in events.
 };
 
 struct Move {
@@ -71,6 +75,7 @@ struct Heartbeat {
     Standing standing;
     Loads loads;
     std::int64_t plan;
+    std::int64_t safetyVersion;
     std::vector<Allowance> quotas;
     std::vector<Move> moves;
 };
@@ -93,8 +98,23 @@ struct Repositioned {
 };
 
 struct Chunks {
-    std::vector<ChunkInfo> rows;
+    std::int64_t request;
+    ResultCode::Value result;
     std::uint32_t next;
+    std::int64_t safetyVersion;  ///< 0 below feature level 4.
+    std::int64_t topologyVersion;
+    std::vector<ChunkInfo> rows;
+};
+
+struct Pools {
+    std::int64_t request;
+    ResultCode::Value result;
+    std::uint32_t next;
+    std::vector<std::pair<std::uint32_t, Modes>> rows;
+};
+
+struct SafetyChanged {
+    std::int64_t version;
 };
 
 struct LeaseOwners {
@@ -115,9 +135,14 @@ struct Capabilities {
     std::uint64_t enabled;
 };
 
+struct ChunkCapabilities {
+    std::uint64_t enabled;
+};
+
 /// The first: a message that is not known here.
 using Any = std::variant<std::monostate, Verdict, Connected, Reservations, Heartbeat, Allocated, Repositioned, Chunks, LeaseOwners,
-                         LeaseHint, ReportWanted, Capabilities, Topology, Loads, Allowance, ChunkStatus>;
+                         LeaseHint, ReportWanted, Capabilities, Topology, Loads, Allowance, ChunkStatus, Pools, SafetyChanged,
+                         ChunkCapabilities>;
 
 /// Throws BadFrame where the frame ends before its message does.
 Any decode(const Frame &frame);

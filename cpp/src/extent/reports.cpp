@@ -174,7 +174,7 @@ bool Reports::sendFragment(Time now) {
     const std::size_t count =
         state_ == State::Rows ? std::min({rows_.size() - rowsSent_, settings_.maxRowsPerMessage, outbox_.maxEntries()}) : 0;
     const Offer offer = state_ == State::Begin  ? outbox_.beginReport(version_)
-                        : state_ == State::Rows ? outbox_.reportRows(version_, &rows_[rowsSent_], count)
+                        : state_ == State::Rows ? outbox_.reportRows(version_, &rows_[rowsSent_], count, settings_.localBytes)
                                                 : outbox_.endReport(version_, checksumOf(rows_), rows_.size(),
                                                                     settings_.extentWidths ? settings_.extentWidths() : 0);
     if (!offer) {

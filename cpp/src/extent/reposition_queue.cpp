@@ -17,9 +17,10 @@ constexpr int kParkedRounds = 10;
 
 bool hasRoom(ResultCode::Value result) { return result == ResultCode::OK || result == ResultCode::NO_SLOT; }
 
-bool isLost(const Reposition &segment) {
-    return segment.reason == Reason::SOURCES_LOST && segment.kind != Reposition::Kind::Balance;
-}
+/// Whether a refusal ends it: a picker finds it again if it is still needed.
+bool isOptional(const Reposition &segment) { return segment.isForBalance() || segment.goal != MoveGoal::NONE; }
+
+bool isLost(const Reposition &segment) { return segment.reason == Reason::SOURCES_LOST && !isOptional(segment); }
 
 }  // namespace
 
@@ -39,6 +40,12 @@ std::uint64_t RepositionQueue::add(Reposition reposition, bool isPostponed) {
     if (std::max(reposition.sources.size(), reposition.exclude.size()) > Outbox::kMaxEntries) {
         throw std::invalid_argument("a reposition names at most 16,384 sources, and excludes as many chunks");
     }
+    if (reposition.goal != MoveGoal::NONE && reposition.kind != Reposition::Kind::Move) {
+        throw std::invalid_argument("only a reposition of Kind::Move can have a goal");
+    }
+    if (reposition.spaceClass.number() > 7) {
+        throw std::invalid_argument("a reposition needs a space class");
+    }
     Entry &entry = entries_.emplace(++lastTicket_, Entry{std::move(reposition)}).first->second;
     entry.ticket = lastTicket_;
     entry.refusal = ResultCode::OK;
@@ -47,7 +54,9 @@ std::uint64_t RepositionQueue::add(Reposition reposition, bool isPostponed) {
     entry.redundancyLeft = std::min<std::uint8_t>(entry.redundancyLeft, 254);
     entry.volumePriority = std::min<std::uint8_t>(entry.volumePriority, 254);
     count(entry, 1);
+    countRebuild(entry, true);
     if (isPostponed) {
+        countRebuild(entry, false);
         entry.state = State::Refused;
     } else {
         line_.insert(&entry);
@@ -200,6 +209,7 @@ void RepositionQueue::onReply(const reply::Repositioned &answer) {
         entry.refusal = result;
         entry.reason = reason;
         count(entry, 1);
+        countRebuild(entry, true);
         if (result == ResultCode::OK) {
             onGranted(entry, copy);
         } else {
@@ -219,7 +229,7 @@ void RepositionQueue::onGranted(Entry &entry, Copy copy) {
     entry.destination = copy.destination.chunk;
     running_++;
     copy.readFrom.resize(std::min(copy.readFrom.size(), std::max<std::size_t>(1, entry.resiliency.dataShards)));
-    if (entry.kind == Reposition::Kind::Balance) {
+    if (isOptional(entry)) {
         tell(onMove, entry, Fate::Granted, entry.destination);
     }
     settings_.onReposition(Reposition(entry), copy);
@@ -227,8 +237,7 @@ void RepositionQueue::onGranted(Entry &entry, Copy copy) {
 
 void RepositionQueue::onRefused(Entry &entry, bool isNewlyLost) {
     const ResultCode::Value result = entry.refusal;
-    if (entry.kind == Reposition::Kind::Balance && (result != ResultCode::NO_SLOT || entry.isWithdrawn)) {
-        // Balance needs no segment in particular.
+    if (isOptional(entry) && (result != ResultCode::NO_SLOT || entry.isWithdrawn)) {
         const Reposition refused = entry;
         leave(entry, Fate::Dropped);
         tell(settings_.onMoveRefused, refused);
@@ -249,6 +258,8 @@ void RepositionQueue::onRefused(Entry &entry, bool isNewlyLost) {
     }
     if (isNewlyLost) {
         tell(settings_.onUnrecoverable, Reposition(entry));
+    } else if (entry.lacksDestination()) {
+        tell(settings_.onNoDestination, Reposition(entry));
     }
 }
 
@@ -314,8 +325,9 @@ void RepositionQueue::take(Entry &entry) {
 
 void RepositionQueue::leave(Entry &entry, Fate fate) {
     count(entry, -1);
+    countRebuild(entry, false);
     const auto gone = entries_.extract(entry.ticket);
-    if (gone.mapped().kind == Reposition::Kind::Balance) {
+    if (isOptional(gone.mapped())) {
         tell(onMove, gone.mapped(), fate, gone.mapped().destination);
     }
 }
@@ -329,6 +341,24 @@ void RepositionQueue::count(const Entry &entry, int sign) {
         missing_.waitingForSlot += entry.waitsFor == Wait::Slot ? sign : 0;
         missing_.waitingForSpace += entry.waitsFor == Wait::Space ? sign : 0;
     }
+}
+
+void RepositionQueue::countRebuild(Entry &entry, bool isActive) {
+    const bool canProgress =
+        entry.kind == Reposition::Kind::Recover && !entry.sources.empty() && !entry.failsRepeatedly && hasRoom(entry.refusal);
+    const std::uint32_t source = isActive && canProgress ? entry.sources.front() : 0;
+    if (source == entry.countedAt) {
+        return;
+    }
+    std::map<std::uint32_t, int> &counts = rebuilds_.bySource[entry.spaceClass.tier];
+    if (entry.countedAt != 0 && --counts[entry.countedAt] == 0) {
+        counts.erase(entry.countedAt);
+    }
+    if (source != 0) {
+        counts[source]++;
+    }
+    entry.countedAt = source;
+    rebuilds_.revision++;
 }
 
 void RepositionQueue::waitFor(Entry &entry, Wait what) {

@@ -20,7 +20,13 @@ public:
     /// Sends a request for these.
     using Ask = std::function<Offer(const std::vector<const Reposition *> &)>;
 
-    /// Hears what becomes of each move for balance.
+    /// The rebuilds that only a lack of slots can delay.
+    struct ActiveRebuilds {
+        std::map<std::uint32_t, int> bySource[2];  ///< By tier, and by their first source, which identifies their pool.
+        std::int64_t revision = 0;
+    };
+
+    /// Hears what becomes of each move for spread, locality or balance.
     std::function<void(const Reposition &, Fate, std::uint32_t destination)> onMove;
 
     RepositionQueue(const Settings &settings, Ask ask) : settings_(settings), ask_(std::move(ask)) {}
@@ -28,7 +34,7 @@ public:
     std::uint64_t add(Reposition reposition, bool isPostponed);
     bool remove(std::uint64_t ticket);
 
-    /// Removes a move for balance, now or as soon as it is refused.
+    /// Removes such a move, now or as soon as it is refused.
     void withdraw(std::uint64_t ticket);
     void end(std::uint64_t ticket, bool succeeded);
 
@@ -37,6 +43,7 @@ public:
         return line_.size() + blocked_.size() + parked_.size() + stuck_.size() + stuckMoves_.size() + askedFor_;
     }
     [[nodiscard]] const Missing &missing() const { return missing_; }
+    [[nodiscard]] const ActiveRebuilds &rebuilds() const { return rebuilds_; }
 
     int poll(Time now);
 
@@ -65,11 +72,15 @@ private:
         Wait waitsFor = Wait::Nothing;
         bool isWithdrawn = false;
         std::uint32_t destination = 0;
-        List *list = nullptr;  ///< In which it waits, if in any.
+        std::uint32_t countedAt = 0;  ///< Its source in ActiveRebuilds; 0: it is not counted.
+        List *list = nullptr;         ///< In which it waits, if in any.
         List::iterator place{};
 
         /// The lowest goes first, and of equals the oldest.
-        [[nodiscard]] int urgency() const { return static_cast<int>(kind) << 16 | redundancyLeft << 8 | (255 - volumePriority); }
+        [[nodiscard]] int urgency() const { return rank() << 16 | redundancyLeft << 8 | (255 - volumePriority); }
+        [[nodiscard]] int rank() const {
+            return kind == Kind::Recover ? 0 : isForBalance() ? 4 : isForLocality() ? 3 : isForSpread() ? 2 : 1;
+        }
         [[nodiscard]] std::vector<std::uint32_t> readable() const;
     };
 
@@ -101,6 +112,7 @@ private:
     void take(Entry &entry);
     void leave(Entry &entry, Fate fate);
     void count(const Entry &entry, int sign);
+    void countRebuild(Entry &entry, bool isActive);
     void waitFor(Entry &entry, Wait what);
     List &stuckLike(const Entry &entry) { return entry.kind == Reposition::Kind::Recover ? stuck_ : stuckMoves_; }
 
@@ -123,6 +135,7 @@ private:
     std::set<std::uint32_t> changedChunks_;
 
     Missing missing_;
+    ActiveRebuilds rebuilds_;
     std::size_t running_ = 0;
     std::size_t askedFor_ = 0;
     bool isTurnUnderWay_ = false;

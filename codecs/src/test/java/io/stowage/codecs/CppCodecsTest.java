@@ -80,6 +80,7 @@ class CppCodecsTest {
             "DiskGone",
             "ReportSpread",
             "SafetyChanged",
+            "ChunkCapabilitiesEnabled",
             "PoolsQuery",
             "PoolsReply");
 

@@ -7,17 +7,18 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
-/** Builds the library for extent managers with CMake, and its example against an installed copy. Skips the tests where a tool is missing. */
+/** Builds the C++ libraries with CMake, and the example of an extent manager against an installed copy. Skips the tests where a tool is missing. */
 record CppBuild(Path folder) {
     private static final Path SOURCES = Path.of("..", "cpp").toAbsolutePath();
 
     /** {@code CXXFLAGS} count, as for sanitizers. */
-    CppBuild make() throws IOException, InterruptedException {
+    CppBuild make(final String... targets) throws IOException, InterruptedException {
         assumeTrue(
                 has("cmake") && has("make") && has("c++"),
-                "cmake, make or c++ is not on the PATH: the extent manager in C++ was not tested");
+                "cmake, make or c++ is not on the PATH: the C++ client was not tested");
         // Each library is one translation unit, so that the large headers are read once.
         final String said = run(
                 "cmake",
@@ -27,9 +28,10 @@ record CppBuild(Path folder) {
                 "-DCMAKE_UNITY_BUILD_BATCH_SIZE=0",
                 "-DCMAKE_DISABLE_FIND_PACKAGE_GTest=ON");
         assumeTrue(
-                !said.contains("No OpenSSL"),
+                !said.contains("No OpenSSL") || !List.of(targets).contains("puppet"),
                 "there are no headers of OpenSSL: the extent manager in C++ was not tested");
-        assertThat(run("cmake", "--build", "build", "--target", "puppet", "extent_manager_test"))
+        assertThat(run(Stream.concat(Stream.of("cmake", "--build", "build", "--target"), Stream.of(targets))
+                        .toArray(String[]::new)))
                 .doesNotContain("warning:");
         return this;
     }

@@ -5,18 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.ChunkClient;
 import io.stowage.client.SessionContext;
 import io.stowage.client.chunk.ChunkRegistration;
+import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.faults.Authority;
 import io.stowage.faults.FreePorts;
 import io.stowage.tools.Cli;
 import io.stowage.tools.ServerProcess;
+import io.stowage.tools.faults.ExtentManagerTrial;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -64,7 +69,7 @@ class CppExtentManagerIT {
 
     @BeforeAll
     static void make(@TempDir final Path folder) throws Exception {
-        build = new CppBuild(folder).make();
+        build = new CppBuild(folder).make("puppet", "extent_manager_test");
     }
 
     @AfterEach
@@ -93,7 +98,15 @@ class CppExtentManagerIT {
                 "movable",
                 "moveRefused",
                 "slots",
-                "stopCommands");
+                "stopCommands",
+                "balanceCopy",
+                "spreadCopy",
+                "localityCopy",
+                "stopYES",
+                "stopNO",
+                "located",
+                "poolModes",
+                "noDestination");
         final Set<String> seen = new TreeSet<>();
         final int least = Boolean.getBoolean("tests.long") ? 200 : 6;
         // Which history has a rare event changes with the engine's rules.
@@ -108,16 +121,8 @@ class CppExtentManagerIT {
                 final List<String> found = ofCpp.run(cpp, 600);
 
                 // then: every frame, report and callback, and the engine's sums on the way
-                for (int line = 0; line < Math.min(expected.size(), found.size()); line++) {
-                    if (!found.get(line).equals(expected.get(line))) {
-                        assertThat(found.get(line))
-                                .as("seed %d, after %s", seed, found.subList(Math.max(0, line - 5), line))
-                                .isEqualTo(expected.get(line));
-                    }
-                }
-                assertThat(found.size()).as("lines of seed %d", seed).isEqualTo(expected.size());
+                Transcripts.compare(seed, expected, found, seen);
                 ofCpp.verify();
-                found.stream().filter(line -> line.startsWith("on ")).forEach(line -> seen.add(line.split(" ", -1)[1]));
             }
         }
         assertThat(seen).as("what has happened in the histories").containsAll(wanted);
@@ -176,6 +181,69 @@ class CppExtentManagerIT {
                 .await("the server's certificate is not trusted");
         new Service("localhost:" + (port + 2), authority.ca(), foreign.certificate(), foreign.key())
                 .await("the server does not take this client's certificate");
+    }
+
+    @Test
+    void shouldRebuildSpreadDrainAndFailOverInASecureCluster() throws Exception {
+        // given: a pipe, because the service ends with its input
+        final Path commands = scratch.resolve("commands");
+        build.run("mkfifo", commands.toString());
+        final String program = build.volumeService().toString();
+        final RandomAccessFile input = keep(new RandomAccessFile(commands.toFile(), "rw"));
+        final ExtentManagerTrial trial = keep(new ExtentManagerTrial(scratch));
+        input.writeBytes("create disk " + ExtentManagerTrial.EXTENTS + "\n");
+
+        // when, then
+        trial.run(new ProcessBuilder(
+                        program,
+                        String.join(",", trial.members()),
+                        "7",
+                        scratch.resolve("table").toString(),
+                        trial.ca().toString(),
+                        trial.secrets().toString())
+                .redirectInput(commands.toFile()));
+        assertThat(trial.output()).contains("session lost: ");
+
+        // when: the volume is attached to a node that lacks some of its replicas; each node has the id of its chunk
+        final Map<String, Long> replicas = text(scratch.resolve("table"))
+                .lines()
+                .collect(Collectors.groupingBy(line -> line.split(" ", -1)[2], Collectors.counting()));
+        final String node = Collections.min(replicas.keySet(), Comparator.comparing(replicas::get));
+        assertThat(replicas.get(node)).isLessThan(ExtentManagerTrial.EXTENTS);
+        input.writeBytes("attach disk " + node + "\n");
+
+        // then
+        trial.await(
+                "every extent has a local replica",
+                () -> trial.ask(Role.OPERATOR, "{'command':'spread'}")
+                                .at("/rows/0/local")
+                                .asInt(0)
+                        == ExtentManagerTrial.EXTENTS);
+
+        // and: it answers stop checks; only a count of the extents shows that such a set is safe or not
+        final List<String> ofFirstExtent = text(scratch.resolve("table"))
+                .lines()
+                .limit(REPLICAS)
+                .map(line -> line.split(" ", -1)[2])
+                .toList();
+        awaitStopAnswer(trial, 1, ofFirstExtent, "NO");
+        awaitStopAnswer(
+                trial,
+                2,
+                replicas.keySet().stream().filter(other -> !other.equals(node)).toList(),
+                "YES");
+    }
+
+    private static void awaitStopAnswer(
+            final ExtentManagerTrial trial, final int owner, final List<String> nodes, final String answer) {
+        final String request = "{'command':'checkStop','owner':%d,'mode':'CHECK','durationMs':60000,'nodes':%s}"
+                .formatted(owner, nodes);
+        trial.await(
+                "the answer " + answer + " to " + request,
+                () -> trial.ask(Role.OPERATOR, request)
+                        .path("answer")
+                        .asString("")
+                        .equals(answer));
     }
 
     @Test

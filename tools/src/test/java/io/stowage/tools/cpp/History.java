@@ -2,9 +2,7 @@ package io.stowage.tools.cpp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.SpaceRow;
-import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
@@ -23,7 +21,6 @@ import io.stowage.engine.state.RulesLevel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -43,19 +40,21 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
 
     private static final int EM = 7;
     private static final int CHUNKS = 8;
+    private static final long CAPABILITIES = 0;
     private static final int MAX_FRAME_LENGTH = 8 << 10;
     private static final long CHUNK_BYTES = 64 * MIB;
     private static final long KEEP_ALIVE_MS = 2_000;
-    private static final int CORRELATION_ID_OFFSET =
-            MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.correlationIdEncodingOffset();
 
     /** Their first number is a correlation id, which both count in their own way. */
     private static final Set<String> NAMING_REQUESTS = Set.of("reserved", "givenBack", "refused", "unknown");
 
+    /** Questions without effect, which each client asks in its own order. */
+    private static final Set<String> UNORDERED = Set.of("bytesOf", "verified", "localBytes");
+
     private final Random random;
     private final List<String> transcript = new ArrayList<>();
     private final LocalEngine server;
-    private final Sender operator = new Sender(Role.OPERATOR, 0, 1, 1);
+    private final Operator operator;
     private final Table table;
     private final Queue<byte[]> toServer = new ArrayDeque<>();
     private final Queue<byte[]> toClient = new ArrayDeque<>();
@@ -83,6 +82,7 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
         server = new LocalEngine(new Engine(Limits.small(), level), 1_000_000)
                 .observe(this)
                 .start(1, 2, seed);
+        operator = new Operator(random, server, transcript::add);
         configure(ConfigKey.EXTENT_BYTES, MIB);
         if (level == RulesLevel.NEWEST) {
             configure(ConfigKey.RECOVER_DELAY_MS, 5_000);
@@ -105,6 +105,7 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
             roomForFrames = random.nextInt(8) == 0 ? random.nextInt(3) : Integer.MAX_VALUE;
             lossPercent = random.nextInt(25) == 0 ? 50 : 0;
             disturb();
+            operator.act();
             table.act(chunks);
             pass(random.nextInt(400));
             ask("state");
@@ -137,14 +138,17 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
     }
 
     private void configure(final ConfigKey key, final long value) {
-        server.require(server.configure(operator, key, value));
+        server.require(server.configure(Operator.SENDER, key, value));
     }
 
     private void addChunk() {
-        final IpAddresses.Words ip =
-                IpAddresses.parse((chunks % 2 == 0 ? "10.0.0." : "fd00:1:2:3:4:5:6:") + (chunks + 1));
-        server.require(server.registerNode(operator, ip, "n" + chunks, "z", "r", ""));
-        server.require(server.registerChunk(operator, ip, 10_000 + chunks, "", CHUNK_BYTES, 0));
+        // Some nodes have two chunks.
+        final int node = chunks % 5 == 4 ? chunks - 1 : chunks;
+        final IpAddresses.Words ip = IpAddresses.parse((node % 2 == 0 ? "10.0.0." : "fd00:1:2:3:4:5:6:") + (node + 1));
+        if (node == chunks) {
+            server.require(server.registerNode(Operator.SENDER, ip, "n" + node, "z", "r0", ""));
+        }
+        server.require(server.registerChunk(Operator.SENDER, ip, 10_000 + chunks, "", CHUNK_BYTES, CAPABILITIES));
         chunks = server.registeredChunk();
         fences.put(chunks, -1L);
     }
@@ -153,7 +157,14 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
     private void start() {
         final int maxCopies = random.nextBoolean() ? 0 : 3;
         final long incarnation = random.nextInt(1_000) + 1L;
-        ask("start", EM, incarnation, 3 + random.nextInt(20), 24, 6, maxCopies, MAX_FRAME_LENGTH, 1, 2);
+        final long[] sizes = Numbers.of(3 + random.nextInt(20), 24, 6, maxCopies);
+        // Some run as a program that was written before pool modes and spread reports existed.
+        final boolean isModern = random.nextInt(6) != 0;
+        final long[] features = Numbers.of(CAPABILITIES, Numbers.flag(isModern));
+        ask("start", Numbers.join(Numbers.of(EM, incarnation), sizes, features, Numbers.of(MAX_FRAME_LENGTH, 1, 2)));
+        if (isModern) {
+            ask("reportSpread");
+        }
         table.onStart();
     }
 
@@ -173,7 +184,7 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
         } else if (dice < 73) {
             addChunk();
         } else if (dice < 75) {
-            server.removeEm(operator, EM);
+            server.removeEm(Operator.SENDER, EM);
         }
     }
 
@@ -220,6 +231,7 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
 
     private long keepAlive(final int chunk, final long fence) {
         final KeepAliveWriter keepAlive = server.keepAlive(new Sender(Role.CHUNK, chunk, 1, 10L + chunk), fence);
+        keepAlive.fields().capabilities(CAPABILITIES);
         keepAlive.tier(Tier.CAPACITY, CHUNK_BYTES).thinUsedNormal(table.bytes(chunk, Tier.CAPACITY, true) / 2);
         keepAlive.tier(Tier.PERFORMANCE, CHUNK_BYTES / 4);
         server.require(server.submit(keepAlive.encodedLength()));
@@ -227,13 +239,7 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
     }
 
     private List<SpaceRow> space() {
-        return BlockingQueries.over((frame, length) -> {
-                    server.address(
-                            new CommandHeaderEncoder().wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH), operator);
-                    server.send(operator.sessionId(), frame, length);
-                    return server.reply();
-                })
-                .space();
+        return operator.queries().space();
     }
 
     private long[] ask(final String word, final long... numbers) {
@@ -250,9 +256,14 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
         if (word.equals("offer")) {
             return Numbers.of(Numbers.flag(offer(new Numbers(numbers).restAsBytes())));
         }
-        if (!word.equals("bytesOf")) {
+        if (!UNORDERED.contains(word)) {
             final int from = NAMING_REQUESTS.contains(word) ? 1 : 0;
             transcript.add("on " + word + " " + Arrays.toString(Arrays.copyOfRange(numbers, from, numbers.length)));
+        }
+        if (word.equals("copy")) {
+            transcript.add("on "
+                    + List.of("ownCopy", "balanceCopy", "spreadCopy", "localityCopy")
+                            .get((int) numbers[1]));
         }
         return table.hear(word, new Numbers(numbers));
     }
@@ -300,18 +311,13 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
 
     private void send(final byte[] bytes) {
         toServer.add(bytes);
-        final UnsafeBuffer frame = new UnsafeBuffer(bytes.clone());
-        frame.putLong(CORRELATION_ID_OFFSET, 0);
-        transcript.add("sends " + new MessageHeaderDecoder().wrap(frame, 0).templateId() + " "
-                + HexFormat.of().formatHex(frame.byteArray()));
+        transcript.add(Transcripts.lineOf(bytes));
     }
 
     @Override
     public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
         if (sessionId == session) {
-            final byte[] frame = new byte[length];
-            buffer.getBytes(offset, frame);
-            toClient.add(frame);
+            toClient.add(Numbers.copyOf(buffer, offset, length));
         }
     }
 

@@ -92,6 +92,9 @@ final class JavaPuppet implements Puppet {
         return (replicas > 0 ? wanted.replicas(replicas) : wanted)
                 .redundancyLeft(given.nextInt())
                 .volumePriority(given.nextInt())
+                .localNode(given.nextInt())
+                .preferZone(given.nextInt())
+                .failsRepeatedly(given.next() != 0)
                 .sources(given.rest());
     }
 
@@ -104,6 +107,8 @@ final class JavaPuppet implements Puppet {
         private final ExtentProtocol protocol;
         private final MovePicker picker;
         private final int maxFrameLength;
+        private final boolean wantsPoolModes;
+        private final JavaSpreadPuppet spread;
         private final Map<Long, Reposition> queuedByExtent = new HashMap<>();
         private final Map<Long, Reposition> runningByNumber = new HashMap<>();
         private final Map<Long, ReserveRequest> requests = new HashMap<>();
@@ -115,8 +120,10 @@ final class JavaPuppet implements Puppet {
                     .maxRowsPerMessage(given.nextInt())
                     .maxQueuedDeltas(given.nextInt())
                     .maxRequestsInFlight(given.nextInt());
-            protocol = new ExtentProtocol(settings, new ExtentLedger(64), identity, this);
             final int maxCopies = given.nextInt();
+            protocol = new ExtentProtocol(settings.capabilities(given.next()), new ExtentLedger(64), identity, this);
+            wantsPoolModes = given.next() != 0;
+            spread = new JavaSpreadPuppet(protocol, listener);
             if (maxCopies != 0) {
                 protocol.repositions().maxRunning(maxCopies);
             }
@@ -132,6 +139,7 @@ final class JavaPuppet implements Puppet {
                 case "giveBack", "abandon" -> giveBack(word.equals("abandon") ? given.next() : 0, given);
                 case "owners" -> codeOf(protocol.findLeaseOwners(given.rest()));
                 case "chunks" -> codeOf(protocol.queryChunks(0));
+                case "inMaintenance" -> Numbers.of(flag(protocol.isInMaintenance(given.nextInt())));
                 case "settle" -> Numbers.of(flag(protocol.settle(given.next())));
                 case "unqueue" ->
                     Numbers.of(flag(protocol.repositions().remove(requireNonNull(queuedByExtent.get(given.next())))));
@@ -160,6 +168,8 @@ final class JavaPuppet implements Puppet {
                 case "disconnect" -> protocol.onDisconnected();
                 case "report" -> protocol.reportSpace();
                 case "withdraw" -> picker.withdraw(given.next());
+                case "takeMoves" -> protocol.takeMoves(given.next() != 0);
+                case "reportSpread", "backlog", "index", "attach", "unindex" -> spread.obey(word, given);
                 case "needsRecover" -> protocol.needsRecover(given.next() != 0);
                 case "release" -> protocol.releaseSlot(kind(given), given.nextInt());
                 case "want" -> protocol.wantSlots(kind(given), given.nextInt(), given.nextInt());
@@ -224,6 +234,7 @@ final class JavaPuppet implements Puppet {
                         .segmentBytes(given.next())
                         .partial(given.next() != 0)
                         .prefer(given.nextInt())
+                        .localNode(given.nextInt())
                         .exclude(given.nextInt());
             }
             final long code = protocol.reserve(request, nowNs);
@@ -248,8 +259,7 @@ final class JavaPuppet implements Puppet {
 
         @Override
         public long offer(final DirectBuffer buffer, final int offset, final int length) {
-            final byte[] frame = new byte[length];
-            buffer.getBytes(offset, frame);
+            final byte[] frame = Numbers.copyOf(buffer, offset, length);
             return listener.call("offer", Numbers.ofBytes(frame))[0] == 0 ? OfferCode.BACK_PRESSURED : 1;
         }
 
@@ -284,10 +294,12 @@ final class JavaPuppet implements Puppet {
             runningByNumber.put(granted.number(), granted);
             // The SDK does not tell the size that was granted; the history names one in each request.
             final long bytes = listener.call("bytesOf", extentOf(granted))[0];
+            final int purpose =
+                    granted.isForBalance() ? 1 : granted.isForSpread() ? 2 : granted.isForLocality() ? 3 : 0;
             listener.call(
                     "copy",
                     Numbers.join(
-                            Numbers.of(extentOf(granted), flag(granted.isForBalance()), granted.number()),
+                            Numbers.of(extentOf(granted), purpose, granted.number()),
                             Numbers.of(granted.destination(), granted.spaceClass(), bytes, granted.version()),
                             Arrays.stream(granted.readFrom()).asLongStream().toArray()));
         }
@@ -415,6 +427,37 @@ final class JavaPuppet implements Puppet {
         @Override
         public void onModes(final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
             listener.call("modes", migrate.value(), drain.value(), flag(elevate));
+        }
+
+        @Override
+        public boolean wantsPoolModes() {
+            return wantsPoolModes;
+        }
+
+        @Override
+        public void onPoolModes(
+                final int pool, final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
+            listener.call("poolModes", pool, migrate.value(), drain.value(), flag(elevate));
+        }
+
+        @Override
+        public void onModeCause(final long capacityLoadPpm, final long performanceLoadPpm) {
+            listener.call("modeCause", capacityLoadPpm, performanceLoadPpm);
+        }
+
+        @Override
+        public void onNoDestination(final Reposition waiting) {
+            listener.call("noDestination", extentOf(waiting));
+        }
+
+        @Override
+        public void onCapabilities(final long enabled) {
+            listener.call("capabilities", enabled);
+        }
+
+        @Override
+        public long localBytes(final int chunk, final int spaceClass) {
+            return listener.call("localBytes", chunk, spaceClass)[0];
         }
 
         @Override

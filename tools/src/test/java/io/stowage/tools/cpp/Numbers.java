@@ -2,6 +2,7 @@ package io.stowage.tools.cpp;
 
 import java.util.Arrays;
 import java.util.stream.LongStream;
+import org.agrona.DirectBuffer;
 
 /** Reads the numbers of a {@link Puppet}'s call, one after the other. */
 final class Numbers {
@@ -24,6 +25,12 @@ final class Numbers {
         final long[] numbers = new long[bytes.length];
         Arrays.setAll(numbers, i -> bytes[i]);
         return numbers;
+    }
+
+    static byte[] copyOf(final DirectBuffer buffer, final int offset, final int length) {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        return bytes;
     }
 
     static long flag(final boolean value) {

@@ -21,12 +21,13 @@ import java.util.TreeSet;
 
 /** The application of a {@link History}: it keeps extents, and uses at random all that an extent manager offers. */
 final class Table {
+    static final int CODED_WIDTH = 4;
+
     private static final int THIN = 2;
     private static final int[] CLASSES = {0, 0, 0, THIN, THIN, 4, 5, 4 | THIN};
     private static final long ACCEPT = 0;
     private static final long ABANDON = 1;
     private static final long DEFER = 2;
-    private static final int CODED_WIDTH = 4;
 
     private static final class Extent {
         private final long id;
@@ -59,6 +60,7 @@ final class Table {
 
     private final Random random;
     private final Puppet manager;
+    private final IndexFeed index;
     private final Map<Long, Extent> extents = new TreeMap<>();
     private final Map<Long, Copy> copies = new TreeMap<>();
     private final Queue<Deferred> deferred = new ArrayDeque<>();
@@ -70,6 +72,7 @@ final class Table {
     Table(final Random random, final Puppet manager) {
         this.random = random;
         this.manager = manager;
+        index = new IndexFeed(random, manager);
     }
 
     long bytes(final int chunk, final Tier tier, final boolean isThin) {
@@ -84,6 +87,7 @@ final class Table {
     /** The extent manager starts: extents, copies and commands are kept, versions and the queue are not. */
     void onStart() {
         deferred.clear();
+        index.onStart();
         for (final Extent extent : extents.values()) {
             extent.segments.replaceAll(Table::withoutVersion);
             extent.segments.forEach(segment -> manager.call("preload", segment.numbers()));
@@ -128,6 +132,14 @@ final class Table {
                     .filter(_ -> !extent.isQueued && !extent.isCopying)
                     .ifPresent(missing -> queue("queue", extent, 0, missing.chunk()));
         }
+        updateIndex();
+        index.act(chunks);
+    }
+
+    private void updateIndex() {
+        final Map<Long, List<Segment>> segments = new TreeMap<>();
+        extents.forEach((id, extent) -> segments.put(id, extent.segments));
+        index.update(segments);
     }
 
     void comeToRest() {
@@ -165,6 +177,13 @@ final class Table {
             case "bytesOf" -> {
                 return Numbers.of(extent(told).segments.getFirst().bytes());
             }
+            case "verified" -> {
+                return Numbers.of(flag(index.isVerified(told.next())));
+            }
+            case "localBytes" -> {
+                return Numbers.of((told.next() + told.next()) % 3 * History.MIB);
+            }
+            case "located" -> index.onLocated(told);
             case "widths" -> {
                 return Numbers.of(extents.values().stream()
                         .mapToLong(extent -> 1L << extent.segments.size())
@@ -198,7 +217,7 @@ final class Table {
                     Numbers.of(CLASSES[random.nextInt(CLASSES.length)], random.nextInt(30) == 0 ? 500 : 1),
                     resiliency(random.nextInt(4) == 0 ? CODED_WIDTH : 3),
                     Numbers.of(random.nextInt(3) * History.MIB, flag(random.nextInt(20) == 0)),
-                    Numbers.of(random.nextInt(chunks + 1), 1 + random.nextInt(chunks)));
+                    Numbers.of(random.nextInt(chunks + 1), random.nextInt(3), 1 + random.nextInt(chunks)));
         }
         manager.call("reserve", Numbers.join(items));
     }
@@ -290,6 +309,8 @@ final class Table {
                 Numbers.of(kind, extent.id, like.spaceClass(), chunk, like.bytes()),
                 resiliency(extent.segments.size()),
                 Numbers.of(random.nextInt(3), random.nextInt(2)),
+                index.attachmentOf(extent.id),
+                Numbers.of(flag(random.nextInt(4) == 0)),
                 extent.segments.stream()
                         .mapToLong(Segment::chunk)
                         .filter(other -> other != chunk)
@@ -301,9 +322,9 @@ final class Table {
                         .toArray());
     }
 
-    private void onCopy(final Extent extent, final boolean isForBalance, final long number, final Segment to) {
-        final boolean isOvertaken = extent.isCopying || (isForBalance && extent.isQueued);
-        extent.isQueued &= isForBalance;
+    private void onCopy(final Extent extent, final boolean isPicked, final long number, final Segment to) {
+        final boolean isOvertaken = extent.isCopying || (isPicked && extent.isQueued);
+        extent.isQueued &= isPicked;
         if (isOvertaken || !isOn(extent, extent.leaving) || isOn(extent, to.chunk())) {
             manager.call("end", number, 0);
         } else {
@@ -329,8 +350,9 @@ final class Table {
         manager.call("end", number, flag(succeeded));
         if (succeeded) {
             final List<Segment> segments = copy.extent.segments;
-            final int index = segments.stream().map(Segment::chunk).toList().indexOf(copy.from);
-            manager.call("remove", segments.set(index, copy.to).numbers());
+            final int at = segments.stream().map(Segment::chunk).toList().indexOf(copy.from);
+            manager.call("remove", segments.set(at, copy.to).numbers());
+            updateIndex();
         }
     }
 

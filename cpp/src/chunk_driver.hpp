@@ -1,0 +1,45 @@
+#ifndef STOWAGE_CHUNK_DRIVER_HPP
+#define STOWAGE_CHUNK_DRIVER_HPP
+
+#include "chunk_protocol.hpp"
+#include "session.hpp"
+
+namespace stowage {
+
+/// Runs a ChunkProtocol in a datagram session, and stores the chunk's identity on its disk.
+class ChunkDriver final : private Session::Listener, private ChunkProtocol::Transport {
+public:
+    /// The context's identity is the one that was found on the disk.
+    explicit ChunkDriver(ChunkClient::Context context);
+    ChunkDriver(const ChunkDriver &) = delete;
+    ChunkDriver &operator=(const ChunkDriver &) = delete;
+    ~ChunkDriver() { close(); }
+
+    int poll(std::int64_t nowNs);
+    void close();
+    [[nodiscard]] ChunkProtocol &protocol() { return protocol_; }
+    [[nodiscard]] int descriptor() const { return session_.descriptor(); }
+    [[nodiscard]] std::string clusterId() const;
+
+private:
+    void onOpen() override;
+    void onLost(const std::string &text) override;
+    void onConnectFailed(const std::string &text) override;
+    void onRefusedForGood(const Refusal &refusal) override;
+    void onFrame(const Frame &frame) override;
+    char *frame() override { return session_.frame(); }
+    bool send(std::size_t length) override { return session_.send(length); }
+
+    void storeIdentity();
+
+    const ChunkClient::Context context_;
+    ChunkIdentity stored_;
+    Identity identity_;
+    Session session_;
+    ChunkProtocol protocol_;
+    std::int64_t nowNs_ = 0;
+};
+
+}  // namespace stowage
+
+#endif

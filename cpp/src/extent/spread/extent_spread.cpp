@@ -1,0 +1,240 @@
+#include "extent_spread.hpp"
+
+#include "../common.hpp"
+
+namespace stowage {
+
+ExtentSpread::ExtentSpread(const FleetView &view, ExtentRecord record)
+    : view_(view),
+      id_(record.id()),
+      width_(record.width()),
+      needed_(record.needed()),
+      tier_(record.tier()),
+      node_(needed_ == 1 ? record.node() : 0),
+      zone_(record.zone()),
+      zoneSurplus_(zone_ == 0 ? 0 : -std::min(width_ / 2 + 1, std::max(1, width_ - 1))) {
+    for (int i = 0; i < width_; i++) {
+        const FleetView::Chunk &chunk = view.chunk(record.ordinal(i));
+        pool_ = pool_ != 0 ? pool_ : chunk.domains[level::kPool];
+        if (!record.isStale(i) && chunk.isReachable()) {
+            copies_[count_] = &chunk;
+            isLocal_ |= isOnNode(count_);
+            zoneSurplus_ += isInZone(count_) ? 1 : 0;
+            count_++;
+        }
+    }
+    for (int at = level::kChunk; at < level::kCount; at++) {
+        group(at);
+    }
+}
+
+void ExtentSpread::group(int at) {
+    for (int copy = 0; copy < count_; copy++) {
+        std::uint8_t first = 0;
+        while (first < copy && domain(first, at) != domain(copy, at)) {
+            first++;
+        }
+        firsts_[at][copy] = first;
+        sizes_[at][first]++;
+        isShared_ |= first != copy;
+    }
+}
+
+bool ExtentSpread::isAtRest() const {
+    return !isDegraded() && std::all_of(copies_, copies_ + count_, [this](const FleetView::Chunk *chunk) {
+        return chunk->status.adminState == AdminState::IN_USE && chunk->domains[level::kPool] == pool_;
+    });
+}
+
+int ExtentSpread::survives(int at) const {
+    int largest = 0;
+    int second = 0;
+    int third = 0;
+    for (int copy = 0; copy < count_; copy++) {
+        const int copies = sizes_[at][copy];
+        third = std::max(third, std::min(second, copies));
+        second = std::max(second, std::min(largest, copies));
+        largest = std::max(largest, copies);
+    }
+    const int spare = count_ - needed_;
+    if (largest > spare) {
+        return 0;
+    }
+    return largest + second > spare ? 1 : largest + second + third > spare ? 2 : kMostLosses;
+}
+
+unsigned ExtentSpread::stopping() const {
+    unsigned checks = 0;
+    for (int copy = 0; copy < count_; copy++) {
+        checks |= copies_[copy]->stopping;
+    }
+    return checks;
+}
+
+int ExtentSpread::spareAfterStop(int check, bool onlyVerified) const {
+    const auto stays = [&](const FleetView::Chunk *chunk) {
+        return (chunk->stopping >> check & 1) == 0 && chunk->status.isolation != Isolation::MAINTENANCE &&
+               (!onlyVerified || chunk->isVerified);
+    };
+    return static_cast<int>(std::count_if(copies_, copies_ + count_, stays)) - needed_;
+}
+
+std::uint32_t ExtentSpread::spreadMove(int attempt) const {
+    const int best = bestCopy();
+    if (best == kNone) {
+        return 0;
+    }
+    if (attempt == 0) {
+        return domain(best, level::kChunk);
+    }
+    if (lacksZoneShare()) {
+        // Every segment outside the zone has the same destinations.
+        return 0;
+    }
+    for (int copy = 0, left = attempt; copy < count_; copy++) {
+        if (firstAlike(copy) == copy && copy != firstAlike(best) && gainsAnywhere(copy) && --left == 0) {
+            return domain(copy, level::kChunk);
+        }
+    }
+    return 0;
+}
+
+std::uint32_t ExtentSpread::localityMove(const std::function<double(std::uint32_t)> &fill) const {
+    const FleetView::Chunk *const destination = view_.openChunk(pool_, tier_, node_);
+    if (!isRemote() || destination == nullptr || !isAtRest()) {
+        return 0;
+    }
+    std::uint32_t best = 0;
+    for (int copy = 0; copy < count_; copy++) {
+        const std::uint32_t chunk = domain(copy, level::kChunk);
+        if (keepsSpread(copy, *destination) && (best == 0 || fill(chunk) > fill(best))) {
+            best = chunk;
+        }
+    }
+    return best;
+}
+
+/// Of the copies that could meet fewer siblings elsewhere, the most crowded one from the zone down: its move then helps at most
+/// levels. The preferred zone's share comes first, and the local replica moves last.
+int ExtentSpread::bestCopy() const {
+    if (count_ == 0 || (!isShared_ && zoneSurplus_ >= 0) || !isAtRest()) {
+        return kNone;
+    }
+    int best = kNone;
+    // Each extent starts at another copy, so that equally crowded chunks give up equal shares.
+    const int start = static_cast<int>(indexByHash(id_, count_));
+    if (lacksZoneShare()) {
+        for (int i = 0; i < count_; i++) {
+            const int copy = (start + i) % count_;
+            best = !isInZone(copy) && (best == kNone || goesFirst(copy, best)) ? copy : best;
+        }
+        return best;
+    }
+    for (int at = level::kPool; at >= level::kNode; at--) {
+        for (int anchor = 0; anchor < count_; anchor++) {
+            if (isFirst(anchor, at) && hasEmptyPart(anchor, at)) {
+                best = mostCrowdedThatGains(anchor, at, start, best);
+            }
+        }
+    }
+    return best;
+}
+
+int ExtentSpread::mostCrowdedThatGains(int anchor, int at, int start, int known) const {
+    int best = known;
+    for (int i = 0; i < count_; i++) {
+        const int copy = (start + i) % count_;
+        if ((best == kNone || goesFirst(copy, best)) && gains(copy, anchor, at)) {
+            best = copy;
+        }
+    }
+    return best;
+}
+
+/// The first copy with the same destinations: on the same node, or in the same rack if each is alone in its brick.
+int ExtentSpread::firstAlike(int copy) const {
+    for (int other = 0; other < copy && size(copy, level::kBrick) == 1; other++) {
+        if (size(other, level::kBrick) == 1 && firsts_[level::kRack][other] == firsts_[level::kRack][copy]) {
+            return other;
+        }
+    }
+    return firsts_[level::kNode][copy];
+}
+
+/// Whether the preferred zone lacks a copy, and has a node that could take one.
+bool ExtentSpread::lacksZoneShare() const {
+    if (zoneSurplus_ >= 0) {
+        return false;
+    }
+    int empty = view_.openNodes(pool_, tier_, zone_);
+    for (int copy = 0; copy < count_; copy++) {
+        empty -= isInZone(copy) && isFirst(copy, level::kNode) && openParts(copy, level::kNode) > 0 ? 1 : 0;
+    }
+    return empty > 0;
+}
+
+bool ExtentSpread::keepsSpread(int copy, const FleetView::Chunk &destination) const {
+    for (int at = level::kNode; at <= level::kZone; at++) {
+        int met = 0;
+        for (int other = 0; other < count_; other++) {
+            met += other != copy && domain(other, at) == destination.domains[at] ? 1 : 0;
+        }
+        if (met > size(copy, at) - 1) {
+            return false;
+        }
+    }
+    return destination.domains[level::kZone] == zone_ || mayLeaveZone(copy);
+}
+
+bool ExtentSpread::gainsAnywhere(int copy) const {
+    for (int at = level::kPool; at >= level::kNode; at--) {
+        for (int anchor = 0; anchor < count_; anchor++) {
+            if (isFirst(anchor, at) && gains(copy, anchor, at) && hasEmptyPart(anchor, at)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/// Whether a copy meets fewer siblings at one level, and more at none, in an empty part of another copy's domain.
+bool ExtentSpread::gains(int copy, int anchor, int at) const {
+    if (!mayLeaveZone(copy) && (at == level::kPool || !isInZone(anchor))) {
+        return false;
+    }
+    bool isBetter = false;
+    for (int each = level::kZone; each >= level::kNode; each--) {
+        const int now = size(copy, each) - 1;
+        const int then = each < at ? 0 : size(anchor, each) - (firsts_[each][anchor] == firsts_[each][copy] ? 1 : 0);
+        if (then > now) {
+            return false;
+        }
+        isBetter |= then < now;
+    }
+    return isBetter;
+}
+
+/// Whether the domain of a copy has a part, one level down, that takes segments and has no copy.
+bool ExtentSpread::hasEmptyPart(int anchor, int at) const {
+    int empty = openParts(anchor, at);
+    for (int copy = anchor; copy < count_; copy++) {
+        const bool isInside = at == level::kPool || firsts_[at][copy] == anchor;
+        empty -= isInside && isFirst(copy, at - 1) && openParts(copy, at - 1) > 0 ? 1 : 0;
+    }
+    return empty > 0;
+}
+
+/// The more crowded one, but the local replica last.
+bool ExtentSpread::goesFirst(int copy, int other) const {
+    if (isOnNode(copy) != isOnNode(other)) {
+        return isOnNode(other);
+    }
+    for (int at = level::kZone; at >= level::kNode; at--) {
+        if (size(copy, at) != size(other, at)) {
+            return size(copy, at) > size(other, at);
+        }
+    }
+    return false;
+}
+
+}  // namespace stowage
