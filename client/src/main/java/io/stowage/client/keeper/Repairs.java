@@ -53,6 +53,10 @@ final class Repairs implements MovableSegments {
         private @Nullable RepairPlan plan;
         private @Nullable Reposition reposition;
         private @Nullable Copy copy;
+
+        /** Of a picked move, the policy that it was asked for with. */
+        private ExtentPolicy policy = ExtentPolicy.NONE;
+
         private long destinationIncarnation;
         private boolean isPaused;
         private int failures;
@@ -147,7 +151,8 @@ final class Repairs implements MovableSegments {
         }
         final Job job = new Job(id);
         job.plan = plan;
-        job.reposition = plan.toReposition(parts.policy(extent)).attach(job);
+        job.policy = parts.policy(extent);
+        job.reposition = plan.toReposition(job.policy).attach(job);
         return job.reposition;
     }
 
@@ -330,7 +335,12 @@ final class Repairs implements MovableSegments {
     private @Nullable RepairPlan planAgain(final Job job, final Reposition reposition, final Extent extent) {
         final int chunk = Objects.requireNonNull(job.plan).chunk();
         if (isPicked(reposition)) {
-            return planForBalance(extent, chunk);
+            // The server has judged the move by the node and zone of that time.
+            final ExtentPolicy policy = parts.policy(extent);
+            return policy.attachedNode() == job.policy.attachedNode()
+                            && policy.preferredZone() == job.policy.preferredZone()
+                    ? planForBalance(extent, chunk)
+                    : null;
         }
         return job.overtaken == null ? planRepair(extent, job) : planBeside(RepairPlan.Action.MOVE, extent, chunk);
     }
@@ -385,8 +395,10 @@ final class Repairs implements MovableSegments {
             leftovers.add(segment(copy, reposition.destination(), 0), nowNs);
             return;
         }
+        // A shard with an unfinished write cannot renew the others, as a replica can: it must not make them stale.
+        final long saved = extent.kind().dataShards() == 0 ? generation : extent.generation();
         try {
-            books.replace(protocol, extent, copy.index(), generation, reposition);
+            books.replace(protocol, extent, copy.index(), saved, reposition);
         } catch (final IOException notSaved) {
             fail(protocol, job, reposition, copy);
             calls.tell("save extent " + job.extent, notSaved);
@@ -397,7 +409,7 @@ final class Repairs implements MovableSegments {
         job.avoided = 0;
         end(job, nowNs);
         final DiskSegment left =
-                segment(copy, extent.segments().get(copy.index()).chunk(), generation);
+                segment(copy, extent.segments().get(copy.index()).chunk(), saved);
         if (Objects.requireNonNull(job.plan).isMove()) {
             leftovers.onMoved(left, extent);
         }

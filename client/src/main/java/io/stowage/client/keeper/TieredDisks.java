@@ -14,7 +14,8 @@ public interface TieredDisks extends Disks {
      * Meanwhile, writes to the extent must either wait ({@link ExtentKeeper#isCopying}) or reach both layouts.
      *
      * @param conversion the extent, its new kind, the sources and the destinations.
-     * @return the generation of the new segments. If the extent's generation is higher by then, they are discarded.
+     * @return the generation of the new segments: the highest of the segments that were read, which may be above the
+     *     table's. If the extent's generation is higher by then, they are discarded.
      */
     CompletableFuture<Long> convert(Conversion conversion);
 

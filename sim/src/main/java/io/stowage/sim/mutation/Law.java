@@ -36,10 +36,14 @@ public enum Law {
     /** Stops: no stop check says yes wrongly, and a held yes stays true. */
     S14,
     /** Disk health: scores follow the evidence. */
-    S15;
+    S15,
+    /** Moves: spread repair, locality and balance never undo each other, and replicas follow their volumes. */
+    S16,
+    /** Tiers: modes follow each pool's fill, and conversions keep to their limits. */
+    S17;
 
     /** Whether the histories of {@code SafetySimulation} check it. */
     boolean isOfSafety() {
-        return this == S13 || this == S14;
+        return this == S13 || this == S14 || this == S16 || this == S17;
     }
 }

@@ -184,6 +184,7 @@ final class ApplicationRepairs implements ChunkListing.Listener, MovableSegments
         }
         return reposition
                 .segmentBytes(ExtentRecord.SEGMENT_BYTES)
+                .localNode(application.attachedNode(extent))
                 .sources(siblings(plan, false))
                 .exclude(siblings(plan, true))
                 .attach(plan);
@@ -210,7 +211,7 @@ final class ApplicationRepairs implements ChunkListing.Listener, MovableSegments
             world.seen.add("copy into maintenance failed");
             protocol.endReposition(reposition, false);
         } else {
-            world.seen.add(reposition.isForSpread() ? "moved for spread" : plan.isMove ? "moved otherwise" : "rebuilt");
+            world.seen.add(plan.isMove ? "moved " + reasonOf(reposition) : "rebuilt");
             // The destination has become unresponsive during the copy.
             final boolean isFault = !fleet.oracle().chunk(destination).isReachable();
             final Part part = new Part(destination, reposition.version());
@@ -218,6 +219,10 @@ final class ApplicationRepairs implements ChunkListing.Listener, MovableSegments
             application.release(extent, extent.parts().get(plan.index));
             protocol.endReposition(reposition, true);
         }
+    }
+
+    private static String reasonOf(final Reposition move) {
+        return move.isForSpread() ? "for spread" : move.isForLocality() ? "for locality" : "otherwise";
     }
 
     /** Whether a stop check may have counted on the segment: also that of a rebuild, if its chunk has come back. */

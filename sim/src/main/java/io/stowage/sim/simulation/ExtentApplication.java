@@ -13,7 +13,8 @@ import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ExtentState;
 import io.stowage.client.space.Reposition;
 import io.stowage.client.space.ReserveAction;
-import io.stowage.client.space.ReserveRequest;
+import io.stowage.codecs.DrainMode;
+import io.stowage.codecs.MigrateStrategy;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.Role;
@@ -42,7 +43,7 @@ final class ExtentApplication implements ExtentListener {
 
     /** What the server hears of its data. */
     enum Version {
-        /** Spread reports. It repairs spread, and takes part in balance. */
+        /** Spread reports. It repairs spread, takes part in balance, follows volumes and converts extents. */
         COUNTS,
         /** The number of stale segments in each heartbeat. It takes part in balance. */
         STALE_COUNTS,
@@ -61,10 +62,15 @@ final class ExtentApplication implements ExtentListener {
     private final boolean hasSingleReplicas;
     private final TreeMap<Long, ExtentRecord> table = new TreeMap<>();
     private final Map<Long, Kind> requested = new HashMap<>();
+
+    /** By extent. */
+    private final Map<Long, Integer> attachedNodes = new HashMap<>();
+
     private Version version;
     private ExtentIndex index;
     private ExtentProtocol protocol;
     private ApplicationRepairs repairs;
+    private ApplicationConversions conversions;
     private @Nullable Connection connection;
     private long incarnation;
     private long lastExtent;
@@ -99,7 +105,19 @@ final class ExtentApplication implements ExtentListener {
     }
 
     boolean isCopying() {
-        return repairs.isCopying();
+        return repairs.isCopying() || !newLayouts().isEmpty();
+    }
+
+    /** Of the running conversions. */
+    List<ExtentRecord> newLayouts() {
+        return conversions.layouts();
+    }
+
+    /** The node that should have a replica; 0: none. */
+    int attachedNode(final ExtentRecord extent) {
+        return version == Version.COUNTS && extent.kind().needed() == 1
+                ? attachedNodes.getOrDefault(extent.id(), 0)
+                : 0;
     }
 
     void restart() {
@@ -152,6 +170,7 @@ final class ExtentApplication implements ExtentListener {
         }
         work();
         repairs.poll();
+        conversions.poll();
         final long stale = table.values().stream()
                 .mapToLong(each -> Long.bitCount(each.stale()))
                 .sum();
@@ -166,11 +185,13 @@ final class ExtentApplication implements ExtentListener {
     void save(final ExtentRecord extent) {
         table.put(extent.id(), extent);
         index.put(extent.id(), extent.kind().tier(), extent.kind().needed(), extent.chunks(), extent.stale());
+        index.attach(extent.id(), attachedNode(extent), 0, true);
     }
 
     void delete(final ExtentRecord extent) {
         table.remove(extent.id());
         index.remove(extent.id());
+        attachedNodes.remove(extent.id());
         extent.parts().forEach(part -> release(extent, part));
     }
 
@@ -181,10 +202,10 @@ final class ExtentApplication implements ExtentListener {
     @Override
     public ReserveAction onReserved(
             final long correlationId, final long spaceVersion, final ReserveForAllocationReplyDecoder reply) {
-        final Kind kind = Objects.requireNonNull(requested.remove(correlationId));
         final List<Part> parts = new ArrayList<>();
         reply.items().next().chunks().forEach(each -> parts.add(new Part((int) each.chunk(), spaceVersion)));
-        if (!parts.isEmpty()) {
+        if (!conversions.onReserved(correlationId, parts) && !parts.isEmpty()) {
+            final Kind kind = Objects.requireNonNull(requested.remove(correlationId));
             save(new ExtentRecord(++lastExtent, kind, parts, 0, 0, world.nowNs()));
         }
         return ReserveAction.ACCEPT;
@@ -193,6 +214,27 @@ final class ExtentApplication implements ExtentListener {
     @Override
     public void onReposition(final Reposition reposition) {
         repairs.begin(reposition);
+    }
+
+    @Override
+    public boolean wantsPoolModes() {
+        return version == Version.COUNTS;
+    }
+
+    @Override
+    public void onPoolModes(
+            final int pool, final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
+        conversions.onMode(pool, drain);
+    }
+
+    @Override
+    public long localBytes(final int chunk, final int spaceClass) {
+        return SEGMENT_BYTES
+                * table.values().stream()
+                        .filter(extent -> extent.kind().spaceClass() == spaceClass
+                                && extent.indexOf(chunk) >= 0
+                                && attachedNode(extent) == fleet.nodeOf(chunk))
+                        .count();
     }
 
     @Override
@@ -214,22 +256,24 @@ final class ExtentApplication implements ExtentListener {
             delete(any.getValue());
         } else if (any != null && world.chance(100)) {
             write(any.getValue());
+        } else if (any != null && version == Version.COUNTS && world.chance(80)) {
+            conversions.consider(any.getValue());
+        } else if (any != null && world.chance(40)) {
+            // Most volumes are on a few nodes, which locality fills beyond their share.
+            attachedNodes.put(any.getKey(), world.chance(600) ? 1 + world.below(2) : fleet.anyNode());
+            save(any.getValue());
         }
     }
 
     private void allocate() {
         final int[] code = CODES[(int) world.between(hasSingleReplicas ? 0 : 1, CODES.length - 1)];
         final Kind kind = new Kind(
-                world.chance(250) ? 2 : 1, world.chance(200) ? Tier.PERFORMANCE : Tier.CAPACITY, code[0], code[1]);
-        final ReserveRequest request = new ReserveRequest()
-                .item(kind.spaceClass(), Purpose.NEW, 1)
-                .pool(kind.pool())
-                .segmentBytes(SEGMENT_BYTES)
-                .replicas(kind.width());
-        if (kind.needed() > 1) {
-            request.erasureCode(kind.needed(), kind.width() - kind.needed());
-        }
-        requested.put(protocol.reserve(request, world.nowNs()), kind);
+                world.chance(250) ? 2 : 1,
+                world.chance(200) ? Tier.PERFORMANCE : Tier.CAPACITY,
+                code[0],
+                code[1],
+                false);
+        requested.put(protocol.reserve(kind.request(Purpose.NEW), world.nowNs()), kind);
     }
 
     /** A segment that misses the write becomes stale, unless the write fails for lack of others. */
@@ -269,6 +313,7 @@ final class ExtentApplication implements ExtentListener {
                         .cluster(SimulatedServer.CLUSTER_HIGH, SimulatedServer.CLUSTER_LOW),
                 this);
         repairs = new ApplicationRepairs(world, fleet, this, protocol);
+        conversions = new ApplicationConversions(world, fleet, this, protocol);
         protocol.chunkListing().subscribe(repairs);
         if (version != Version.OLDEST) {
             protocol.balance(repairs);

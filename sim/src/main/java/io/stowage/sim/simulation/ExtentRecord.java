@@ -1,8 +1,10 @@
 package io.stowage.sim.simulation;
 
+import io.stowage.client.space.ReserveRequest;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
+import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Tier;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +20,22 @@ record ExtentRecord(long id, Kind kind, List<Part> parts, long stale, int faults
     static final long SEGMENT_BYTES = 256L << 20;
 
     /** Replicas if one segment is needed, else an erasure code. */
-    record Kind(int pool, Tier tier, int width, int needed) {
+    record Kind(int pool, Tier tier, int width, int needed, boolean isPinned) {
         int spaceClass() {
-            return SpaceClass.of(tier, Provision.THICK, Priority.NORMAL);
+            return SpaceClass.of(tier, Provision.THICK, isPinned ? Priority.PRIORITIZED : Priority.NORMAL);
+        }
+
+        Kind in(final Tier other, final boolean pinned) {
+            return new Kind(pool, other, width, needed, pinned);
+        }
+
+        /** For one extent. */
+        ReserveRequest request(final Purpose purpose) {
+            final ReserveRequest request = new ReserveRequest()
+                    .item(spaceClass(), purpose, 1)
+                    .pool(pool)
+                    .segmentBytes(SEGMENT_BYTES);
+            return needed > 1 ? request.erasureCode(needed, width - needed) : request.replicas(width);
         }
     }
 
@@ -46,6 +61,14 @@ record ExtentRecord(long id, Kind kind, List<Part> parts, long stale, int faults
 
     int[] chunks() {
         return parts.stream().mapToInt(part -> part.chunk).toArray();
+    }
+
+    /** The chunks of the other segments. */
+    List<Integer> siblingsOf(final int index) {
+        return parts.stream()
+                .map(part -> part.chunk)
+                .filter(chunk -> chunk != chunk(index))
+                .toList();
     }
 
     /** -1 if it has no segment on the chunk. */

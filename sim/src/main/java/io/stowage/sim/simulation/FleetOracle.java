@@ -112,23 +112,23 @@ final class FleetOracle {
         return Integer.bitCount(left) >= extent.kind().needed();
     }
 
-    /** Whether a segment would share a domain with fewer siblings at one level, and with more at none, on another chunk. */
-    boolean spreadsBetter(final ExtentRecord extent, final int index, final int destination) {
-        boolean isBetter = false;
+    /** 1 if a segment would share a domain with fewer siblings at one level, and with more at none, on another chunk; 0 if with as many; else -1. */
+    int gain(final List<Integer> siblings, final int source, final int destination) {
+        int gain = 0;
         for (int level = 0; level < LEVELS.size(); level++) {
-            final int now = siblings(extent, index, extent.chunk(index), level);
-            final int then = siblings(extent, index, destination, level);
-            if (then > now) {
-                return false;
+            final int fewer = met(siblings, source, level) - met(siblings, destination, level);
+            if (fewer < 0) {
+                return -1;
             }
-            isBetter |= then < now;
+            gain = Math.max(gain, Integer.signum(fewer));
         }
-        return isBetter;
+        return gain;
     }
 
-    /** How many other segments a segment would meet in the domain of a chunk. */
-    int siblings(final ExtentRecord extent, final int index, final int chunk, final int level) {
-        return Integer.bitCount(select(extent, i -> i != index && meet(extent.chunk(i), chunk, level)));
+    /** How many siblings a segment would meet in the domain of a chunk. */
+    int met(final List<Integer> siblings, final int chunk, final int level) {
+        return (int)
+                siblings.stream().filter(sibling -> meet(sibling, chunk, level)).count();
     }
 
     private boolean meet(final int one, final int other, final int level) {

@@ -52,6 +52,8 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
     private Engine engine;
     private byte[] reply = new byte[0];
     private List<EngineView.PlaceRow> places = List.of();
+    private Runnable afterTick = () -> {};
+    private BiConsumer<byte[], byte[]> afterReply = (_, _) -> {};
     private long nextTickNs;
 
     RestorableServer(
@@ -85,11 +87,21 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         return removed;
     }
 
+    void afterTick(final Runnable action) {
+        afterTick = action;
+    }
+
+    /** Gets each frame of a session with its reply, whatever the result. */
+    void afterReply(final BiConsumer<byte[], byte[]> action) {
+        afterReply = action;
+    }
+
     /** Lets time pass, and takes what has arrived. */
     void poll() {
         if (world.nowNs() >= nextTickNs) {
             nextTickNs = world.nowNs() + TICK_INTERVAL_NS;
             append(entry(new TickEncoder()));
+            afterTick.run();
         }
         for (final Connection session : network.connections()) {
             while (!session.toServer.isEmpty() && session.toServer.element().dueNs() <= world.nowNs()) {
@@ -218,6 +230,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
             return;
         }
         network.reply(session, answer);
+        afterReply.accept(frame, answer);
         if (Replied.templateId(answer) == KeepAliveReplyDecoder.TEMPLATE_ID && Replied.isOk(answer)) {
             final int chunk = chunkOfKeepAlive(frame);
             if (before.stream().anyMatch(place -> place.chunk() == chunk && place.isAlive())) {

@@ -23,6 +23,8 @@ final class SafetyFleet {
     private static final long LARGE_BYTES = 64 * ExtentRecord.SEGMENT_BYTES;
     private static final long SMALL_BYTES = 4 * ExtentRecord.SEGMENT_BYTES;
 
+    private static final long SCARCE_BYTES = 8 * ExtentRecord.SEGMENT_BYTES;
+
     private static final class Daemon {
         private int id;
         private int node;
@@ -46,6 +48,7 @@ final class SafetyFleet {
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final int zones;
     private final int racks;
+    private final boolean isPerformanceScarce;
     private int nodes;
     private boolean mayShareNodes;
     private FleetOracle oracle = new FleetOracle(List.of());
@@ -56,6 +59,7 @@ final class SafetyFleet {
         lines = new ScenarioRunner(server);
         zones = 1 + world.below(3);
         racks = 1 + world.below(3);
+        isPerformanceScarce = world.chance(600);
     }
 
     /** Registers nodes of one to three chunks, and sets times that make much happen in a minute. */
@@ -67,6 +71,7 @@ final class SafetyFleet {
         set("COPY_DEADLINE_MS", 3_000);
         set("TOPOLOGY_STABLE_MS", 1_000);
         set("BALANCE_PERIOD_MS", 2_000);
+        set("MODE_STAY_MS", 2_000);
         allowSharedNodes(world.chance(300));
         give("createPool", "'name':'second'");
         while (daemons.size() < chunks) {
@@ -91,6 +96,10 @@ final class SafetyFleet {
 
     int anyNode() {
         return 1 + world.below(nodes);
+    }
+
+    int nodeOf(final int chunk) {
+        return daemons.get(chunk - 1).node;
     }
 
     int anyChunk() {
@@ -162,7 +171,7 @@ final class SafetyFleet {
                 keepAlive.wrap(buffer, daemon.id, -1).header().sender(daemon.id).incarnation(daemon.incarnation);
                 keepAlive.tier(Tier.CAPACITY, daemon.capacityBytes);
                 if (daemon.hasPerformanceTier) {
-                    keepAlive.tier(Tier.PERFORMANCE, daemon.capacityBytes);
+                    keepAlive.tier(Tier.PERFORMANCE, isPerformanceScarce ? SCARCE_BYTES : daemon.capacityBytes);
                 }
                 final int length = MessageHeaderEncoder.ENCODED_LENGTH + keepAlive.encodedLength();
                 if (Replied.result(send(buffer, length, Role.CHUNK).byteArray()) == ResultCode.UNKNOWN_CHUNK) {

@@ -2,6 +2,8 @@ package io.stowage.sim.simulation;
 
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.blocking.SpreadRow;
+import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.Role;
 import io.stowage.sim.simulation.ExtentApplication.Version;
 import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
@@ -13,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One history of what the data survives: extent managers with tables of extents report their spread and answer stop checks, under faults. After every step no
- * survival claim exceeds the truth (S13) and no yes is wrong (S14); in the end no extent can be spread better, and moving has ended (S3).
+ * survival claim exceeds the truth (S13) and no yes is wrong (S14); in the end no extent can be spread better, and moving has ended (S3). They also follow their volumes
+ * (S16) and convert extents (S17).
  */
 public final class SafetySimulation implements AutoCloseable {
     /** Default steps of a history: 48 seconds of virtual time. */
@@ -50,6 +53,8 @@ public final class SafetySimulation implements AutoCloseable {
     private final List<StopOperator> operators = new ArrayList<>();
     private final SurvivalLaw survivalLaw;
     private final StopLaw stopLaw;
+    private final MoveLaw moveLaw;
+    private final TierLaw tierLaw;
     private int step;
 
     private SafetySimulation(final SimulationOptions options) {
@@ -60,6 +65,10 @@ public final class SafetySimulation implements AutoCloseable {
         final ReportDeadline deadline = new ReportDeadline(world, network);
         survivalLaw = new SurvivalLaw(world, ems, deadline);
         stopLaw = new StopLaw(world, ems, deadline);
+        moveLaw = new MoveLaw(world, fleet.queries);
+        tierLaw = new TierLaw(world, fleet.queries);
+        server.afterReply(this::onReply);
+        server.afterTick(() -> tierLaw.onTick(fleet.oracle()));
         for (int id = 1; id <= options.ems(); id++) {
             ems.add(new ExtentApplication(world, network, fleet, id));
         }
@@ -154,6 +163,8 @@ public final class SafetySimulation implements AutoCloseable {
             fleet.backUp();
         } else if (server.hasCopies() && world.strikes("backup restored", 1)) {
             fleet.restore();
+            moveLaw.onRestored();
+            tierLaw.onRestored();
         }
     }
 
@@ -185,6 +196,8 @@ public final class SafetySimulation implements AutoCloseable {
         final FleetOracle oracle = fleet.oracle();
         survivalLaw.check(fleet.queries.safety(), oracle);
         stopLaw.check(oracle);
+        moveLaw.observe(oracle);
+        tierLaw.check(ems);
         return oracle;
     }
 
@@ -194,17 +207,25 @@ public final class SafetySimulation implements AutoCloseable {
         }
     }
 
+    private void onReply(final byte[] frame, final byte[] reply) {
+        if (Replied.templateId(reply) == ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
+            moveLaw.onRepositions(frame, reply, fleet.oracle());
+        } else if (Replied.templateId(reply) == ReserveForAllocationReplyDecoder.TEMPLATE_ID && Replied.isOk(reply)) {
+            tierLaw.onAllocation(frame, reply, fleet.oracle());
+        }
+    }
+
     /** Faults end, and the operators die without a release. */
     private void heal() {
         world.calm();
         network.reliable(true);
         fleet.oracle().chunks().forEach(chunk -> fleet.give("cancelRemoval", "'chunk':" + chunk.id()));
         long wrongAtNs = world.nowNs();
-        String wrong = "";
+        InvariantBroken wrong = notHealed("S3", "");
         for (int healing = 0; healing < HEAL_STEPS; healing++) {
             world.advanceMs(STEP_MAX_MS);
             final FleetOracle oracle = turn();
-            final String unhealed = unhealed(oracle, world.nowNs() - wrongAtNs > STAYS_HEALED_NS);
+            final InvariantBroken unhealed = unhealed(oracle, world.nowNs() - wrongAtNs > STAYS_HEALED_NS);
             if (unhealed != null) {
                 wrong = unhealed;
                 wrongAtNs = world.nowNs();
@@ -212,22 +233,31 @@ public final class SafetySimulation implements AutoCloseable {
                 return;
             }
         }
-        throw new InvariantBroken("S3", "not healed after " + HEAL_STEPS + " calm steps: " + wrong);
+        throw wrong;
     }
 
-    private @Nullable String unhealed(final FleetOracle oracle, final boolean withSpread) {
+    private static InvariantBroken notHealed(final String law, final String what) {
+        return new InvariantBroken(law, "not healed after " + HEAL_STEPS + " calm steps: " + what);
+    }
+
+    private @Nullable InvariantBroken unhealed(final FleetOracle oracle, final boolean withSpread) {
         if (!oracle.chunks().stream().allMatch(ChunkFacts::isInService)) {
-            return "a chunk is not in service";
+            return notHealed("S3", "a chunk is not in service");
         } else if (ems.stream().anyMatch(ExtentApplication::isCopying)) {
-            return "segments are still copied";
+            return notHealed("S3", "segments are still copied");
         }
         final List<ExtentApplication> counting =
                 ems.stream().filter(em -> em.version() == Version.COUNTS).toList();
         if (counting.size() == ems.size()
                 && !fleet.queries.safety().spread().stream().allMatch(SpreadRow::known)) {
-            return "the survival is not known";
+            return notHealed("S3", "the survival is not known");
         }
-        return withSpread ? poorSpread(counting, oracle) : null;
+        final String poor = withSpread ? poorSpread(counting, oracle) : null;
+        if (poor != null) {
+            return notHealed("S3", poor);
+        }
+        final String remote = withSpread ? moveLaw.remoteExtent(counting, oracle) : null;
+        return remote == null ? null : notHealed("S16", remote);
     }
 
     private @Nullable String poorSpread(final List<ExtentApplication> counting, final FleetOracle oracle) {
@@ -239,6 +269,8 @@ public final class SafetySimulation implements AutoCloseable {
                 for (final SpaceRow row : withSpace) {
                     if (extent.stale() == 0
                             && row.tier() == extent.kind().tier()
+                            && (!extent.kind().isPinned()
+                                    || row.thickPrioritized() + ExtentRecord.SEGMENT_BYTES <= row.capacity() / 2)
                             && gains(extent, row.chunk(), oracle)) {
                         return "chunk " + row.chunk() + " would improve the spread of " + extent + " of extent manager "
                                 + em.id;
@@ -254,8 +286,9 @@ public final class SafetySimulation implements AutoCloseable {
                 i < extent.kind().width()
                         && oracle.chunk(chunk).pool() == extent.kind().pool();
                 i++) {
-            if (oracle.spreadsBetter(extent, i, chunk)
-                    && (fleet.mayShareNodes() || oracle.siblings(extent, i, chunk, 1) == 0)) {
+            if (extent.indexOf(chunk) < 0
+                    && oracle.gain(extent.siblingsOf(i), extent.chunk(i), chunk) > 0
+                    && (fleet.mayShareNodes() || oracle.met(extent.siblingsOf(i), chunk, 1) == 0)) {
                 return true;
             }
         }

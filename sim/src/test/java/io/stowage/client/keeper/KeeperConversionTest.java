@@ -101,6 +101,7 @@ class KeeperConversionTest {
             int ticks = 0;
             for (; !wasOver; ticks++) {
                 final long id = cluster.fill(1, ExtentPolicy.of(kind.from)).getFirst();
+                store.protocol.reportSpace();
                 cluster.awaitOrder();
                 setPolicy(cluster, id, kind.to);
                 for (int i = 0; i < ticks; i++) {

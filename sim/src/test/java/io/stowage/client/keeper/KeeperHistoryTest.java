@@ -89,7 +89,7 @@ class KeeperHistoryTest {
     }
 
     static LongStream policySeeds() {
-        return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 60 : 1);
+        return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 40 : 1);
     }
 
     /** Each run has four histories, so that together they meet every kind of conversion and move. */

@@ -215,6 +215,19 @@ class KeeperLocalityTest {
     }
 
     @Test
+    void shouldDropMovesThatWereAskedForBeforeTheVolumeReturned() {
+        addRacks(1, 9, 1);
+        final List<Long> volume = cluster.fill(10, REPLICAS.attachedTo(2));
+        cluster.setPolicy(volume, REPLICAS.attachedTo(8));
+        store.await("moves are asked for", () -> store.askedRepositions > 0);
+
+        cluster.setPolicy(volume, REPLICAS.attachedTo(2));
+        settle();
+
+        assertThat(cluster.disks.copies.size()).isZero();
+    }
+
+    @Test
     void shouldBalanceAVolumeThatStaysDetached() {
         addRacks(1, 9, 1);
         final List<Long> volume = cluster.fill(150, REPLICAS.attachedTo(2));

@@ -300,6 +300,21 @@ class KeeperTest {
     }
 
     @Test
+    void shouldNotOutdateTheOtherShardsByMovingOneWithAnUnfinishedWrite() {
+        final Extent extent = store.fill(1, ExtentKind.erasureCode(Store.THICK, Store.MIB, 2, 1))
+                .getFirst();
+        final int torn = extent.currentChunks().getFirst();
+        store.disks.of(torn).put(extent.id(), extent.generation() + 1);
+
+        store.server.require(store.server.removeChunk(store.operator, torn));
+        store.pass(2 * Store.COMPARE_MS);
+
+        assertThat(store.extent(extent.id()).generation()).isEqualTo(extent.generation());
+        assertThat(store.extent(extent.id()).currentChunks()).hasSize(3).doesNotContain(torn);
+        assertThat(store.keeper.status()).isEqualTo(KeeperStatus.SETTLED);
+    }
+
+    @Test
     void shouldChangeNothingThatTheTableCannotSave() {
         final Extent extent = store.fill(1, REPLICAS).getFirst();
         final int leaving = extent.currentChunks().getFirst();

@@ -31,6 +31,7 @@ final class PolicyOracle {
     private final PolicyCluster cluster;
     private final Store store;
     private final Map<Integer, Long> faultyAtNs = new HashMap<>();
+    private long drainedAtNs = -RECENT_NS;
 
     PolicyOracle(final PolicyCluster cluster) {
         this.cluster = cluster;
@@ -47,6 +48,7 @@ final class PolicyOracle {
     /** Call it after each step. */
     void noteFaults() {
         store.queries().chunks().forEach(row -> {
+            drainedAtNs = row.adminState() == AdminState.IN_USE ? drainedAtNs : store.nowNs();
             if (row.adminState() != AdminState.IN_USE || !cluster.disks.of(row.chunk()).isUp) {
                 faultyAtNs.put(row.chunk(), Long.MAX_VALUE);
             } else {
@@ -74,7 +76,10 @@ final class PolicyOracle {
         final boolean mayBeRepair = before.segments().stream()
                 .anyMatch(segment -> segment.isStale()
                         || faultyAtNs.getOrDefault(segment.chunk(), -RECENT_NS) > store.nowNs() - RECENT_NS);
-        if (mayBeRepair || cluster.relocatedAtNs(before.id()) > store.nowNs() - RECENT_NS) {
+        // A drain may have to move other extents out of its way, and the PERFORMANCE tier is that full.
+        final boolean mayFreeSpace =
+                before.kind().tier() == Tier.PERFORMANCE && drainedAtNs > store.nowNs() - RECENT_NS;
+        if (mayBeRepair || mayFreeSpace || cluster.relocatedAtNs(before.id()) > store.nowNs() - RECENT_NS) {
             return;
         }
         final int order = Arrays.compare(flaws(after), flaws(before));

@@ -84,7 +84,7 @@ class DeclaredFaultsTest {
         assertThat(alone(results.getFirst())).isEqualTo(fault.law().name());
     }
 
-    /** The ordinary build runs one fault of the engine and one of the SDK for each law. */
+    /** The ordinary build runs one or two faults for each law. */
     static Stream<String> safetyFaults() {
         return Boolean.getBoolean("tests.long")
                 ? names().filter(name -> MutationCheck.fault(name).law().isOfSafety())
@@ -92,7 +92,9 @@ class DeclaredFaultsTest {
                         "survival-outlives-chunk",
                         "one-shard-suffices",
                         "refused-hold-stays",
-                        "unverified-disk-trusted");
+                        "unverified-disk-trusted",
+                        "locality-ignores-load",
+                        "elevate-ignores-load");
     }
 
     @Test

@@ -41,7 +41,7 @@ class FaultPageTest {
 
         assertThat(Files.readString(PAGE))
                 .as("the number of faults has changed; run 'stowage sim --mutations' and update the page")
-                .contains("The last full run found " + count + " of " + count + " faults.");
+                .contains("Each of the " + count + " faults was found in its last run.");
     }
 
     private static String list() {

@@ -9,38 +9,49 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** No survival claim exceeds the truth, and no stop check says yes wrongly. {@code DeclaredFaultsTest} shows that both laws can fail. */
+/** No survival claim exceeds the truth, no stop check says yes wrongly, and moves and conversions keep their rules. {@code DeclaredFaultsTest} shows that the laws can fail. */
 class SafetySimulationTest {
     @Test
     void shouldKeepTheLawsAndMeetEveryAnswer() {
-        assertThat(run(6))
-                .contains(
-                        "survival known",
-                        "survival not known",
-                        "survival checked for a late report",
-                        "stop: yes",
-                        "stop: no",
-                        "stop: not known",
-                        "stop held: yes",
-                        "step under a held yes",
-                        "stop refused: stop lock held",
-                        "stop basis: counted",
-                        "stop basis: inferred",
-                        "moved for spread",
-                        "rebuilt",
-                        "copy into maintenance failed",
-                        "wiped segment found",
-                        "missed write",
-                        "node moved",
-                        "operator died",
-                        "frame lost",
-                        "session cut");
+        final List<String> wanted = List.of(
+                "survival known",
+                "survival not known",
+                "survival checked for a late report",
+                "stop: yes",
+                "stop: no",
+                "stop: not known",
+                "stop held: yes",
+                "step under a held yes",
+                "stop refused: stop lock held",
+                "stop basis: counted",
+                "stop basis: inferred",
+                "moved for spread",
+                "moved for locality",
+                "converted: SINK",
+                "converted: ELEVATE",
+                "converted: RECLASSIFY",
+                "sink mode: FAST",
+                "rebuilt",
+                "copy into maintenance failed",
+                "wiped segment found",
+                "missed write",
+                "node moved",
+                "operator died",
+                "frame lost",
+                "session cut");
+        final Set<String> occurred = new TreeSet<>();
+
+        for (long seed = 1; seed <= 6 || (seed <= 60 && !occurred.containsAll(wanted)); seed++) {
+            occurred.addAll(run(seed, seed));
+        }
+
+        assertThat(occurred).containsAll(wanted);
     }
 
     @Test
     @Tag("long")
     void shouldKeepTheLawsInThousandsOfHistories() {
-        assertThat(run(3_000))
+        assertThat(run(1, 3_000))
                 .contains(
                         "backup restored",
                         "server restarted",
@@ -62,8 +73,8 @@ class SafetySimulationTest {
     }
 
     /** Requires that no history breaks a law, and returns what has occurred in them. */
-    private static Set<String> run(final int seeds) {
-        final List<SimulationResult> results = LongStream.rangeClosed(1, seeds)
+    private static Set<String> run(final long firstSeed, final long lastSeed) {
+        final List<SimulationResult> results = LongStream.rangeClosed(firstSeed, lastSeed)
                 .mapToObj(seed -> SafetySimulation.run(SafetySimulation.options(seed)))
                 .toList();
         final Set<String> occurred = new TreeSet<>();

@@ -1,0 +1,198 @@
+package io.stowage.sim.simulation;
+
+import static io.stowage.sim.simulation.ExtentRecord.SEGMENT_BYTES;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.MoveGoal;
+import io.stowage.codecs.ReserveForRepositionDecoder;
+import io.stowage.codecs.ReserveForRepositionReplyDecoder;
+import io.stowage.codecs.Tier;
+import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** S16: spread repair, locality and balance never undo each other, and in the end each volume that can have a local replica has one. */
+final class MoveLaw {
+    private static final int LOCALITY_PERCENT = 70;
+    private static final int KEPT_PERCENT = 75;
+    private static final int HIGH_WATER_PERCENT = 90;
+
+    /** Longer than a plan of balance. */
+    private static final long PLAN_NS = TimeUnit.SECONDS.toNanos(3);
+
+    /** Longer than the server expects a moved segment to leave its chunk. */
+    private static final long LEAVING_NS = TimeUnit.SECONDS.toNanos(20);
+
+    private record Move(
+            long grantedAtNs,
+            MoveGoal goal,
+            boolean isForBalance,
+            Tier tier,
+            int node,
+            int source,
+            int destination,
+            List<Integer> siblings) {}
+
+    private final World world;
+    private final BlockingQueries server;
+    private final ArrayDeque<Move> recent = new ArrayDeque<>();
+    private long drainedAtNs = -PLAN_NS;
+    private long restoredAtNs = -LEAVING_NS;
+
+    MoveLaw(final World world, final BlockingQueries server) {
+        this.world = world;
+        this.server = server;
+    }
+
+    /** The server expects the moves of the time of its backup. */
+    void onRestored() {
+        restoredAtNs = world.nowNs();
+    }
+
+    /** After each step. */
+    void observe(final FleetOracle oracle) {
+        if (oracle.chunks().stream().anyMatch(chunk -> chunk.adminState() != AdminState.IN_USE)) {
+            drainedAtNs = world.nowNs();
+        }
+    }
+
+    void onRepositions(final byte[] request, final byte[] reply, final FleetOracle oracle) {
+        observe(oracle);
+        final List<Move> moves = decode(request, reply);
+        recent.removeIf(move -> world.nowNs() - move.grantedAtNs > LEAVING_NS);
+        for (int i = 0; i < moves.size(); i++) {
+            final Move move = moves.get(i);
+            // Balance may do anything to free space for a drain.
+            final boolean isBound = move.isForBalance
+                    ? world.nowNs() - drainedAtNs >= PLAN_NS
+                    : move.goal != MoveGoal.NONE && oracle.chunk(move.source).adminState() == AdminState.IN_USE;
+            if (isBound && world.nowNs() - restoredAtNs >= LEAVING_NS) {
+                check(move, moves.subList(i + 1, moves.size()), oracle);
+            }
+            recent.add(move);
+        }
+    }
+
+    /** The granted ones. */
+    private List<Move> decode(final byte[] request, final byte[] reply) {
+        final ReserveForRepositionReplyDecoder.ItemsDecoder answers = new ReserveForRepositionReplyDecoder()
+                .wrapAndApplyHeader(new UnsafeBuffer(reply), 0, new MessageHeaderDecoder())
+                .items();
+        final List<Move> moves = new ArrayList<>();
+        if (answers.count() == 0) {
+            return moves;
+        }
+        for (final ReserveForRepositionDecoder.ItemsDecoder item : new ReserveForRepositionDecoder()
+                .wrapAndApplyHeader(new UnsafeBuffer(request), 0, new MessageHeaderDecoder())
+                .items()) {
+            final Move move = new Move(
+                    world.nowNs(),
+                    item.goal(),
+                    item.forBalance() == BooleanType.TRUE,
+                    item.tier(),
+                    (int) item.localNode(),
+                    (int) item.replace(),
+                    (int) answers.next().destination(),
+                    new ArrayList<>());
+            item.sources().forEach(each -> move.siblings.add((int) each.chunk()));
+            item.exclude().forEach(_ -> {});
+            answers.sbeSkip();
+            if (move.destination != 0) {
+                moves.add(move);
+            }
+        }
+        return moves;
+    }
+
+    private void check(final Move move, final List<Move> later, final FleetOracle oracle) {
+        final int gain = oracle.gain(move.siblings, move.source, move.destination);
+        require(gain >= 0, move, "lowers the spread");
+        final boolean hasOtherLocal =
+                move.siblings.stream().anyMatch(sibling -> oracle.chunk(sibling).node() == move.node);
+        if (move.goal == MoveGoal.SPREAD) {
+            require(gain > 0, move, "does not improve the spread");
+            require(percent(move.destination, move.tier, later, 0) <= HIGH_WATER_PERCENT, move, "passes high water");
+        } else if (move.goal == MoveGoal.LOCALITY) {
+            require(
+                    oracle.chunk(move.destination).node() == move.node && !hasOtherLocal,
+                    move,
+                    "gains no local replica");
+            final int leaving = (int) recent.stream()
+                    .filter(other -> other.source == move.destination && other.tier == move.tier)
+                    .count();
+            require(
+                    percent(move.destination, move.tier, later, -leaving) <= LOCALITY_PERCENT,
+                    move,
+                    "overfills the node");
+        } else if (oracle.chunk(move.source).node() == move.node && !hasOtherLocal) {
+            require(percent(move.source, move.tier, later, -1) >= KEPT_PERCENT, move, "evicts a local replica");
+        }
+    }
+
+    /** The fill of a chunk before the later moves of the command were granted, with so many segments more. */
+    private double percent(final int chunk, final Tier tier, final List<Move> later, final int more) {
+        final SpaceRow row = server.space(chunk).stream()
+                .filter(each -> each.tier() == tier)
+                .findAny()
+                .orElseThrow();
+        final long arrived = later.stream()
+                .filter(move -> move.destination == chunk && move.tier == tier)
+                .count();
+        return 100.0 * (row.allocated() + (more - arrived) * SEGMENT_BYTES) / row.capacity();
+    }
+
+    /** An extent that a move could still give a local replica; null if there is none. */
+    @Nullable
+    String remoteExtent(final List<ExtentApplication> ems, final FleetOracle oracle) {
+        final List<SpaceRow> space = server.space();
+        for (final ExtentApplication em : ems) {
+            for (final ExtentRecord extent : em.table().values()) {
+                final int node = em.attachedNode(extent);
+                final List<SpaceRow> ofTier = space.stream()
+                        .filter(row -> row.tier() == extent.kind().tier()
+                                && oracle.chunk(row.chunk()).pool()
+                                        == extent.kind().pool())
+                        .toList();
+                if (extent.stale() == 0
+                        && Arrays.stream(extent.chunks())
+                                .noneMatch(id -> oracle.chunk(id).node() == node)
+                        && 100 * ofTier.stream().mapToLong(SpaceRow::allocated).sum()
+                                < LOCALITY_PERCENT
+                                        * ofTier.stream()
+                                                .mapToLong(SpaceRow::capacity)
+                                                .sum()
+                        && ofTier.stream().anyMatch(row -> couldTake(row, node, extent, oracle))) {
+                    return "node " + node + " could take a replica of " + extent + " of extent manager " + em.id;
+                }
+            }
+        }
+        return null;
+    }
+
+    private static boolean couldTake(
+            final SpaceRow row, final int node, final ExtentRecord extent, final FleetOracle oracle) {
+        final ChunkFacts chunk = oracle.chunk(row.chunk());
+        // The prioritized share is left out of this.
+        return chunk.node() == node
+                && !extent.kind().isPinned()
+                && 100 * (row.allocated() + SEGMENT_BYTES) <= LOCALITY_PERCENT * row.capacity()
+                && IntStream.range(0, extent.kind().width())
+                        .anyMatch(i -> oracle.gain(extent.siblingsOf(i), extent.chunk(i), chunk.id()) >= 0);
+    }
+
+    private static void require(final boolean holds, final Move move, final String otherwise) {
+        if (!holds) {
+            throw new InvariantBroken("S16", "the granted " + move + " " + otherwise);
+        }
+    }
+}
