@@ -28,6 +28,9 @@ final class Volumes implements AutoCloseable {
     /** So much of a thick volume is asked for at once. */
     private static final long ALLOCATION_BYTES = 64L * Volume.EXTENT_BYTES;
 
+    /** Placements that the keeper reserves ahead, {@code -Dprefetch}, so that a first write does not wait for the server. */
+    private static final int MAX_PREFETCHED = Integer.getInteger("prefetch", 1_024);
+
     private final Table table;
     private final ExtentKeeper keeper;
     private final Segments segments;
@@ -40,11 +43,13 @@ final class Volumes implements AutoCloseable {
         keeper = ExtentKeeper.connect(Tiering.configure(new ExtentKeeper.Context(session, table, daemons))
                 .chunkListener(chunk -> chunks.add(chunk.id()))
                 .maxCopies(MAX_COPIES)
+                .prefetch(MAX_PREFETCHED, Long.MAX_VALUE)
                 // Much more often than a large store would: whoever tries this one wants to see it happen.
                 .settings(new ExtentSettings().reportIntervalNs(TimeUnit.SECONDS.toNanos(2)))
                 .compareIntervalNs(TimeUnit.SECONDS.toNanos(10)));
         segments = new Segments(table, daemons, keeper);
         shards = new Shards(segments);
+        table.volumes().values().forEach(this::prefetch);
     }
 
     /** Lets the keeper work, until the server refuses it for good. */
@@ -72,7 +77,7 @@ final class Volumes implements AutoCloseable {
             page.append(volume.name() + " " + (volume.bytes() >> 20) + "M " + volume.type())
                     .append(node == 0 ? "\n" : " on node " + node + "\n");
         }
-        return page.append(keeper.status() + "\n" + keeper.policyStatus() + "\n")
+        return page.append(keeper.status() + "\n" + keeper.policyStatus() + "\n" + keeper.prefetchStatus() + "\n")
                 .toString();
     }
 
@@ -102,6 +107,7 @@ final class Volumes implements AutoCloseable {
             }
             throw failure;
         }
+        prefetch(volume);
         return volume;
     }
 
@@ -120,6 +126,14 @@ final class Volumes implements AutoCloseable {
             throw new IllegalArgumentException("no disk is on node " + node + "; 'stowage node list' shows the ids");
         }
         table.attach(volume, node);
+        prefetch(volume);
+    }
+
+    /** Builds a stock of placements before the first write needs one. */
+    private void prefetch(final Volume volume) {
+        if (!volume.type().isPreallocated()) {
+            keeper.prefetch(table.policy(volume.id()));
+        }
     }
 
     synchronized void delete(final String name) throws IOException {
@@ -186,7 +200,8 @@ final class Volumes implements AutoCloseable {
         }
         final CompletableFuture<?> allocated = CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new));
         try {
-            // Polls here, because run() may be asleep for 10 ms, before the request and again before the reply.
+            // A prefetched placement is there at once. Otherwise this polls, because run() may be asleep for 10 ms,
+            // before the request and again before the reply.
             for (keeper.poll(); !allocated.isDone(); keeper.poll()) {
                 pause(startNs);
             }

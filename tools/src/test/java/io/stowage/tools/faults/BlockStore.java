@@ -293,6 +293,37 @@ final class BlockStore implements AutoCloseable {
         await(this::countsInDisorder);
     }
 
+    /** While nobody writes: waits until Stowage also counts no space but that of the files and of the keeper's prefetched placements. */
+    void awaitExactCounts() {
+        awaitOrder();
+        await(() -> {
+            final JsonNode rows = order("chunk", "space");
+            final long stock = prefetchStatus("bytes");
+            return sum(rows, "prefetched") == stock
+                            && sum(rows, "allocated") == sum(rows, "thick") + sum(rows, "thinUsed") + stock
+                    ? ""
+                    : "the keeper has prefetched " + stock + " bytes, and Stowage counts " + rows;
+        });
+    }
+
+    private long sum(final JsonNode rows, final String term) {
+        return rows.valueStream()
+                .filter(row -> daemons.stream()
+                        .anyMatch(daemon -> daemon.chunk() == row.get("chunk").asInt()))
+                .mapToLong(row -> row.get(term).asLong())
+                .sum();
+    }
+
+    /** A component of the keeper's {@code PrefetchStatus}. */
+    long prefetchStatus(final String name) {
+        return Long.parseLong(Pattern.compile("PrefetchStatus.*\\b" + name + "=(\\d+)")
+                .matcher(ask("GET", "/"))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1));
+    }
+
     /** The files of each extent, by its id. */
     Map<String, List<File>> replicas() {
         return daemons.stream()

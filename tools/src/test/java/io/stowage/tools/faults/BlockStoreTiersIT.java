@@ -23,7 +23,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
-import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -333,13 +332,7 @@ class BlockStoreTiersIT {
                             && tier.get("mode").asString().equals("OFF"));
             return isOff && store.ask("GET", "/").contains("converting=0") ? "" : tiers + store.ask("GET", "/");
         });
-        store.awaitOrder();
-        store.await(() -> store.order("chunk", "space")
-                .valueStream()
-                .filter(row -> row.get("allocated").asLong()
-                        != row.get("thick").asLong() + row.get("thinUsed").asLong())
-                .map(JsonNode::toString)
-                .collect(Collectors.joining("\n")));
+        store.awaitExactCounts();
         log("the counts equal the files");
     }
 
