@@ -17,7 +17,7 @@ public final class BallotBackoff {
     private long timeoutNs;
     private ElectionState last = ElectionState.INIT;
 
-    BallotBackoff(final long firstNs, final long longestNs) {
+    private BallotBackoff(final long firstNs, final long longestNs) {
         this.firstNs = firstNs;
         this.longestNs = longestNs;
         timeoutNs = firstNs;
@@ -31,7 +31,7 @@ public final class BallotBackoff {
     }
 
     /** The timeout from now on, given the current step of the election. */
-    long timeoutNs(final ElectionState step) {
+    private long timeoutNs(final ElectionState step) {
         if (step == ElectionState.CLOSED) {
             timeoutNs = firstNs;
         } else if (last == ElectionState.CANDIDATE_BALLOT && isUndecided(step)) {

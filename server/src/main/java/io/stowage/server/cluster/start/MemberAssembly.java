@@ -386,7 +386,8 @@ public final class MemberAssembly implements AutoCloseable {
                 .sessionTimeoutNs(ctx.sessions().sessionTimeoutNs())
                 .leaderHeartbeatTimeoutNs(ctx.elections().electionTimeoutNs())
                 .leaderHeartbeatIntervalNs(ctx.elections().heartbeatIntervalNs())
-                .electionTimeoutNs(ctx.elections().candidateTimeoutNs())
+                // The backoff replaces this value. Should Aeron ever ignore that, failover is slow but still possible.
+                .electionTimeoutNs(ctx.elections().longestCandidateTimeoutNs())
                 .electionStatusIntervalNs(ELECTION_STATUS_INTERVAL_NS)
                 .clusterTimeConsumerSupplier(module -> BallotBackoff.of(module, ctx.elections()))
                 .startupCanvassTimeoutNs(ctx.elections().startupCanvassTimeoutNs())
