@@ -29,15 +29,18 @@ class BallotBackoffTest {
 
     @Test
     void shouldDoubleAfterEachLostBallotUpToTheLimit() {
-        assertThat(millisAfter(CANVASS, CANVASS, NOMINATE, CANDIDATE_BALLOT, CANDIDATE_BALLOT)).isEqualTo(100);
+        assertThat(millisAfter(CANVASS, CANVASS, NOMINATE, CANDIDATE_BALLOT, CANDIDATE_BALLOT))
+                .isEqualTo(100);
         assertThat(millisAfter(CANVASS, CANVASS)).isEqualTo(200);
         assertThat(millisAfter(CANDIDATE_BALLOT, FOLLOWER_BALLOT, CANVASS)).isEqualTo(400);
-        assertThat(millisAfter(CANDIDATE_BALLOT, CANVASS, CANDIDATE_BALLOT, CANVASS)).isEqualTo(1_000);
+        assertThat(millisAfter(CANDIDATE_BALLOT, CANVASS, CANDIDATE_BALLOT, CANVASS))
+                .isEqualTo(1_000);
     }
 
     @Test
     void shouldStartTheNextElectionWithTheConfiguredTimeout() {
-        assertThat(millisAfter(CANDIDATE_BALLOT, CANVASS, CANDIDATE_BALLOT, LEADER_LOG_REPLICATION)).isEqualTo(200);
+        assertThat(millisAfter(CANDIDATE_BALLOT, CANVASS, CANDIDATE_BALLOT, LEADER_LOG_REPLICATION))
+                .isEqualTo(200);
         assertThat(millisAfter(CLOSED, CANVASS)).isEqualTo(100);
     }
 
