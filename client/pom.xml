@@ -92,6 +92,8 @@
             <exclude>io/stowage/client/frame/Frame*.java</exclude>
             <exclude>io/stowage/client/space/FreeRequest.java</exclude>
           </sourceFileExcludes>
+          <!-- In legacy mode the plugin passes no source path, and the excluded classes could not be resolved. -->
+          <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
           <groups>
             <group>
               <title>Main packages</title>
