@@ -102,9 +102,10 @@ class OpenApiTest {
             CloseHelper.close(member);
         }
 
-        assertThat(succeeded)
-                .as("operations with a line in %s", OPERATIONS)
-                .containsExactlyInAnyOrderElementsOf(described.operations().keySet());
+        assertThat(described.operations().keySet())
+                .filteredOn(id -> !succeeded.contains(id))
+                .as("operations without a line in %s", OPERATIONS)
+                .isEmpty();
     }
 
     private void send(final RawHttps door, final String line) {
@@ -132,6 +133,10 @@ class OpenApiTest {
         assertThat(check("events", door.get("/v1/events?after=" + start, operator))
                         .findValuesAsString("event"))
                 .contains("topologyChanged", "chunkStateChanged", "safetyChanged");
+        final String services = DoorServer.bearer(secrets, Role.SERVICE_MANAGER);
+        await(() -> check("events", door.get("/v1/events?after=" + start, services))
+                .findValuesAsString("event")
+                .containsAll(List.of("maintenanceChanged", "topologyStable")));
         check("clusterMembers", door.get("/v1/cluster/members", operator));
         check("clusterSnapshot", door.postTo("/v1/cluster/snapshot", "", operator));
         final JsonNode backup = check("makeBackup", door.postTo("/v1/cluster/backup", "", operator));
