@@ -27,7 +27,6 @@ final class GoalPicker {
     private static final long PASS_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long FIRST_SUSPENSION_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long FIRST_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long LONGEST_RETRY_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** Which of the segments of an extent is asked for; see {@link ExtentSpread#move}. */
     private record Attempt(long extent, int number) {}
@@ -220,7 +219,7 @@ final class GoalPicker {
         if (isRetrying) {
             refusals = 0;
             retryAtNs = nowNs + retryNs;
-            retryNs = Math.min(LONGEST_RETRY_NS, 2 * retryNs);
+            retryNs = Math.min(goal.longestRetryNs, 2 * retryNs);
         }
     }
 
