@@ -106,7 +106,9 @@ class CppExtentManagerIT {
                 "stopNO",
                 "located",
                 "poolModes",
-                "noDestination");
+                "noDestination",
+                "capabilities",
+                "chunkCapabilities");
         final Set<String> seen = new TreeSet<>();
         final int least = Boolean.getBoolean("tests.long") ? 200 : 6;
         // Which history has a rare event changes with the engine's rules.

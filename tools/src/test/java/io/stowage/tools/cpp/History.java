@@ -37,10 +37,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
     static final long MIB = 1 << 20;
+    static final int CHUNKS = 8;
 
     private static final int EM = 7;
-    private static final int CHUNKS = 8;
-    private static final long CAPABILITIES = 0;
+    private static final long CAPABILITIES = 5;
     private static final int MAX_FRAME_LENGTH = 8 << 10;
     private static final long CHUNK_BYTES = 64 * MIB;
     private static final long KEEP_ALIVE_MS = 2_000;
@@ -76,6 +76,9 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
     private int roomForFrames;
     private int lossPercent;
 
+    /** Work is left for the next step, so that the table changes during a scan. */
+    private boolean pollsOnce;
+
     History(final long seed, final int level) {
         random = new Random(seed);
         table = new Table(random, this::ask);
@@ -104,6 +107,7 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
         for (int step = 0; step < steps; step++) {
             roomForFrames = random.nextInt(8) == 0 ? random.nextInt(3) : Integer.MAX_VALUE;
             lossPercent = random.nextInt(25) == 0 ? 50 : 0;
+            pollsOnce = random.nextInt(4) == 0;
             disturb();
             operator.act();
             table.act(chunks);
@@ -115,6 +119,7 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
         }
         roomForFrames = Integer.MAX_VALUE;
         lossPercent = 0;
+        pollsOnce = false;
         for (int second = 0; second < 60; second++) {
             table.comeToRest();
             pass(1_000);
@@ -220,7 +225,8 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
         long work;
         do {
             work = puppet.call("poll", nowMs)[0];
-        } while (work > 0);
+            // A report is not interrupted: in Java it may take one more poll, which sends nothing.
+        } while (work > 0 && (!pollsOnce || puppet.call("state")[1] != 0));
         while (!toServer.isEmpty()) {
             final byte[] frame = toServer.remove();
             if (random.nextInt(100) >= lossPercent) {

@@ -16,6 +16,8 @@ import java.util.TreeMap;
 final class IndexFeed {
     private record Attachment(long node, long zone) {}
 
+    private static final int WIDE = 24;
+    private static final int WIDE_EXTENTS = 400;
     private static final Attachment NONE = new Attachment(0, 0);
 
     private final Random random;
@@ -36,6 +38,11 @@ final class IndexFeed {
     void onStart() {
         indexed.clear();
         attachments.clear();
+        // Sometimes wide extents that cannot be moved make a scan take several slices.
+        for (long id = random.nextInt(5) == 0 ? -WIDE_EXTENTS : 0; id < 0; id++) {
+            final long[] chunks = random.longs(WIDE, 1, History.CHUNKS + 1).toArray();
+            manager.call("index", Numbers.join(Numbers.of(id, 0, 1 + random.nextInt(WIDE), 0), chunks));
+        }
     }
 
     /** Puts the extents that have changed, and removes those that are gone. */

@@ -456,6 +456,11 @@ final class JavaPuppet implements Puppet {
         }
 
         @Override
+        public void onChunkCapabilities(final long enabled) {
+            listener.call("chunkCapabilities", enabled);
+        }
+
+        @Override
         public long localBytes(final int chunk, final int spaceClass) {
             return listener.call("localBytes", chunk, spaceClass)[0];
         }
