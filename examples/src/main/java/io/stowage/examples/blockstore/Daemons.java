@@ -47,6 +47,11 @@ final class Daemons implements TieredDisks {
                 .header("Generation", String.valueOf(extent.generation())));
     }
 
+    /** The generation of the segment that was read. */
+    static long generation(final HttpResponse<byte[]> answer) {
+        return answer.headers().firstValueAsLong("Generation").orElseThrow();
+    }
+
     CompletableFuture<?> write(
             final Chunk chunk, final Extent extent, final int offset, final byte[] data, final long nextGeneration) {
         final boolean isThick = SpaceClass.provision(extent.kind().spaceClass()) == Provision.THICK;
@@ -71,8 +76,7 @@ final class Daemons implements TieredDisks {
     private CompletableFuture<Long> copyReplica(final Copy copy) {
         return read(copy.sources().getFirst(), copy.extent(), 0, Volume.EXTENT_BYTES)
                 .thenCompose(source -> {
-                    final long generation =
-                            source.headers().firstValueAsLong("Generation").orElseThrow();
+                    final long generation = generation(source);
                     return write(copy.destination(), copy.extent().withGeneration(0), 0, source.body(), generation)
                             .thenApply(_ -> generation);
                 });

@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Moves the data when the keeper sinks or elevates an extent, or rebuilds a shard.
- *
- * <p>New segments get the generation that the table has. After an interrupted write one source may be newer, and its generation would make the other shards stale.
- */
+/** Moves the data when the keeper sinks or elevates an extent, or rebuilds a shard. */
 final class Tiering {
     /** The time scale of the policies, {@code -DpolicyMs}. The keeper's default is ten minutes, which is too long to watch. */
     private static final long POLICY_NS = TimeUnit.MILLISECONDS.toNanos(Long.getLong("policyMs", 5_000));
+
+    /** Whole segments by their indexes, and the highest of their generations. */
+    private record Sources(Map<Integer, byte[]> segments, long generation) {}
 
     private Tiering() {}
 
@@ -41,38 +41,41 @@ final class Tiering {
                 destinations.stream().map(each -> new Segment(each.id(), false)).toList();
         final Extent to = new Extent(from.id(), conversion.target(), 0, segments);
         return read(daemons, from, conversion.sources().subList(0, from.kind().needed()))
-                .thenCompose(read -> {
+                .thenCompose(sources -> {
                     final byte[] data = Shards.isCoded(from)
-                            ? ErasureCode.decode(read)
-                            : read.values().iterator().next();
+                            ? ErasureCode.decode(sources.segments)
+                            : sources.segments.values().iterator().next();
                     final byte[][] written =
                             Shards.isCoded(to) ? ErasureCode.encode(data) : new byte[][] {data, data, data};
                     return CompletableFuture.allOf(destinations.stream()
-                            .map(chunk ->
-                                    daemons.write(chunk, to, 0, written[to.indexOf(chunk.id())], from.generation()))
-                            .toArray(CompletableFuture<?>[]::new));
-                })
-                .thenApply(_ -> from.generation());
+                                    .map(chunk -> daemons.write(
+                                            chunk, to, 0, written[to.indexOf(chunk.id())], sources.generation))
+                                    .toArray(CompletableFuture<?>[]::new))
+                            .thenApply(_ -> sources.generation);
+                });
     }
 
-    /** Moves a shard, or computes it from the other two. */
+    /** Moves a shard, or computes it from the other two. It gets the table's generation: after an interrupted write, only some shards have a higher one. */
     static CompletableFuture<Long> copyShard(final Daemons daemons, final Copy copy) {
         final Extent extent = copy.extent();
         return read(daemons, extent, copy.sources())
-                .thenApply(shards -> ErasureCode.shard(shards, copy.index()))
+                .thenApply(sources -> ErasureCode.shard(sources.segments, copy.index()))
                 .thenCompose(shard ->
                         daemons.write(copy.destination(), extent.withGeneration(0), 0, shard, extent.generation()))
                 .thenApply(_ -> extent.generation());
     }
 
-    /** Whole segments, by their indexes. */
-    private static CompletableFuture<Map<Integer, byte[]>> read(
+    private static CompletableFuture<Sources> read(
             final Daemons daemons, final Extent extent, final List<Chunk> sources) {
         final Map<Integer, byte[]> segments = new ConcurrentHashMap<>();
+        final AtomicLong generation = new AtomicLong();
         return CompletableFuture.allOf(sources.stream()
                         .map(chunk -> daemons.read(chunk, extent, 0, Volume.EXTENT_BYTES)
-                                .thenAccept(answer -> segments.put(extent.indexOf(chunk.id()), answer.body())))
+                                .thenAccept(answer -> {
+                                    segments.put(extent.indexOf(chunk.id()), answer.body());
+                                    generation.accumulateAndGet(Daemons.generation(answer), Math::max);
+                                }))
                         .toArray(CompletableFuture<?>[]::new))
-                .thenApply(_ -> segments);
+                .thenApply(_ -> new Sources(segments, generation.get()));
     }
 }
