@@ -75,7 +75,7 @@ final class EngineView {
             long extentsOfThree) {}
 
     static final Tier[] TIERS = {Tier.CAPACITY, Tier.PERFORMANCE};
-    private static final Terms NOTHING = new Terms(0, 0, 0, 0, 0, 0, 0, 0, 0);
+    private static final Terms NOTHING = new Terms(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
     private final UnaryOperator<byte[]> query;
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -115,7 +115,7 @@ final class EngineView {
                     row.thinNewAgingPrioritized(),
                     row.thinPendingPrioritized(),
                     row.thinRxPrioritized(),
-                    row.thinNominalPrioritized());
+                    row.thinNominalPrioritized(), row.prefetchedPrioritized());
             final Terms normal = new Terms(
                     row.thick() - prioritized.thick(),
                     row.thickPending() - prioritized.thickPending(),
@@ -125,7 +125,7 @@ final class EngineView {
                     row.thinNewAging() - prioritized.thinNewAging(),
                     row.thinPending() - prioritized.thinPending(),
                     row.thinRx() - prioritized.thinRx(),
-                    row.thinNominal() - prioritized.thinNominal());
+                    row.thinNominal() - prioritized.thinNominal(), row.prefetched() - prioritized.prefetched());
             rows.add(new SpaceRow((int) row.chunk(), row.tier(), row.capacity(), row.allocated(), normal, prioritized));
         }
         return rows;

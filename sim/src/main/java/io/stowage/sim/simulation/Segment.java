@@ -96,6 +96,12 @@ final class Segment {
         isAltered = true;
     }
 
+    /** It leaves the stock for the table, as a change of this space version. Its reservation cannot be given back any more. */
+    void takenFromStock(final long currentVersion) {
+        version = currentVersion;
+        isAltered = true;
+    }
+
     /** Neither its provision nor what it is was changed since it was granted. */
     boolean isAsReserved() {
         return !isAltered;

@@ -32,6 +32,8 @@ final class SimulatedExtentManager implements ExtentListener {
     private final ExtentTable table;
     private final boolean tellsWidths;
     private final OpenRequests open;
+    private final boolean prefetches;
+    private final PrefetchedSegments stock;
     private final SimulatedCommands commands;
     private final ReserveRequest request = new ReserveRequest();
     private final RepositionRequest reposition = new RepositionRequest();
@@ -71,6 +73,8 @@ final class SimulatedExtentManager implements ExtentListener {
         table = new ExtentTable(world, fleet);
         tellsWidths = world.chance(700);
         open = new OpenRequests(grants);
+        prefetches = world.chance(500);
+        stock = new PrefetchedSegments(world, grants);
         commands = new SimulatedCommands(world);
         incarnation = 1;
         voice = new Voice(this);
@@ -107,9 +111,10 @@ final class SimulatedExtentManager implements ExtentListener {
         return commands;
     }
 
-    /** Grants that are still on their way, or wait for its decision. */
+    /** Grants that are still on their way, wait for its decision, or are in stock. */
     void forEachGranted(final Consumer<Segment> consumer) {
         open.forEachGranted(consumer);
+        stock.forEachCounted(consumer);
     }
 
     /** Reports that took effect. */
@@ -125,6 +130,7 @@ final class SimulatedExtentManager implements ExtentListener {
     boolean isQuiet() {
         return protocol.state() == ExtentState.READY
                 && open.isEmpty()
+                && stock.isEmpty()
                 && !table.copies()
                 && commands.isIdle()
                 && !protocol.isReporting()
@@ -214,6 +220,7 @@ final class SimulatedExtentManager implements ExtentListener {
 
     private void startAnew() {
         open.endAll();
+        stock.clear();
         isUntimed = true;
         lostChunk = NO_CHUNK;
         table.belongsToEarlierIncarnation();
@@ -235,6 +242,7 @@ final class SimulatedExtentManager implements ExtentListener {
     void onForgotten() {
         table.forgotten();
         open.forgotten();
+        stock.forgotten();
         commands.forgotten();
     }
 
@@ -308,6 +316,10 @@ final class SimulatedExtentManager implements ExtentListener {
             world.seen.add("reply abandoned");
             return ReserveAction.ABANDON;
         }
+        if (prefetches && choice < 55 && asked.moved().isEmpty() && !world.isCalm()) {
+            segments.forEach(stock::add);
+            return ReserveAction.PREFETCH;
+        }
         segments.forEach(table::take);
         return ReserveAction.ACCEPT;
     }
@@ -364,6 +376,7 @@ final class SimulatedExtentManager implements ExtentListener {
         world.seen.add("report failed " + reason);
         if (reason == Reason.UNKNOWN_CHUNK_IN_ROW) {
             lostChunk = (int) found;
+            stock.dropAll(protocol.ledger());
         }
     }
 
@@ -398,6 +411,7 @@ final class SimulatedExtentManager implements ExtentListener {
             lostChunk = NO_CHUNK;
             table.lostWith(gone).forEach(segment -> changes.drop(segment, localNs()));
         }
+        useStock();
         if (protocol.state() != ExtentState.READY) {
             isOpening = true;
             return;
@@ -418,6 +432,22 @@ final class SimulatedExtentManager implements ExtentListener {
         }
         if (!table.isEmpty() && world.chance(60)) {
             changes.makeThin(table.any());
+        }
+    }
+
+    private void useStock() {
+        if (stock.isEmpty()) {
+            return;
+        }
+        if (world.isCalm()) {
+            stock.dropAll(protocol.ledger());
+            protocol.reportSpace();
+        } else if (world.chance(200)) {
+            stock.useAny(protocol.ledger(), table);
+            world.seen.add(protocol.state() == ExtentState.READY ? "stock used" : "stock used without a session");
+        } else if (world.chance(100)) {
+            stock.dropAny(protocol.ledger());
+            world.seen.add("stock dropped");
         }
     }
 

@@ -33,6 +33,7 @@ public record SpaceDifference(int chunk, Tier tier, Map<String, Long> expected) 
         named.put("thinPending" + suffix, terms.thinPending());
         named.put("thinRx" + suffix, terms.thinRx());
         named.put("thinNominal" + suffix, terms.thinNominal());
+        named.put("prefetched" + suffix, terms.prefetched());
         return named;
     }
 }

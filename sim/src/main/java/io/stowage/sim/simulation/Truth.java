@@ -91,8 +91,8 @@ final class Truth {
                 final long thin = needed.bytes(tier, Provision.THIN, priority);
                 final long all = thick + thin + needed.thickOrThin(tier, priority);
                 final String where = "chunk " + chunk + " " + tier + " " + priority;
-                atLeast(where + " THICK", thick, terms.thickAllocated(), terms);
-                atLeast(where + " THIN", thin, terms.thinAllocated(), terms);
+                atLeast(where + " THICK", thick, terms.thickAllocated() + terms.prefetched(), terms);
+                atLeast(where + " THIN", thin, terms.thinAllocated() + terms.prefetched(), terms);
                 atLeast(where + " THICK and THIN", all, terms.allocated(), terms);
             }
         }
@@ -150,6 +150,6 @@ final class Truth {
                 0,
                 0,
                 0,
-                nominal.getOrDefault(thin, 0L));
+                nominal.getOrDefault(thin, 0L), 0);
     }
 }

@@ -32,7 +32,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Random faults beside random writes and balance: no answered write is ever lost, and in the end table, disks and server agree. With
  * operators who change the topology and stop nodes, late reports and an old client, the {@link SafetyOracle} finds no statement that is not true.
- * With policies that change, the {@link PolicyOracle} finds no wrong conversion or move.
+ * With policies that change, the {@link PolicyOracle} finds no wrong conversion or move. In some histories of each kind the keeper prefetches, and in all of
+ * them the server never counts less than the keeper has.
  */
 @Tag("sized")
 class KeeperHistoryTest {
@@ -47,8 +48,22 @@ class KeeperHistoryTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldLoseNothing(final long seed) throws IOException {
+        history(seed, false);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldLoseAndLeakNothingWithPrefetching(final long seed) throws IOException {
+        history(seed, true);
+    }
+
+    private static void history(final long seed, final boolean prefetches) throws IOException {
         final Random random = new Random(seed);
         try (Store store = new Store(9, random)) {
+            long fromStock = 0;
+            if (prefetches) {
+                store.enablePrefetching();
+            }
             store.fill(15, Store.REPLICAS);
             store.fill(5, ExtentKind.erasureCode(Store.THICK, Store.MIB, 3, 2));
             // So few extents are never far off: balance has to be touchy.
@@ -63,7 +78,11 @@ class KeeperHistoryTest {
                 if (random.nextInt(8) == 0) {
                     hurt(store, random, disk -> disk.files.clear());
                 }
+                if (prefetches) {
+                    fromStock += useStock(store, random);
+                }
                 store.pass(random.nextInt(10) == 0 ? 10_000 : 200);
+                store.assertNothingIsUnderCounted();
                 for (final Extent extent : store.table.extents()) {
                     assertThat(store.goodSegments(extent))
                             .as("step %d: %s", step, extent)
@@ -74,7 +93,21 @@ class KeeperHistoryTest {
             store.awaitOrder();
             assertThat(store.disks.copies).hasSizeGreaterThan(10);
             assertThat(store.askedForBalance).isPositive();
+            assertThat(fromStock > 0).isEqualTo(prefetches);
         }
+    }
+
+    /** More allocations, and the faults of the server. Returns how many extents came from stock. */
+    private static int useStock(final Store store, final Random random) {
+        switch (random.nextInt(100)) {
+            case 0 -> store.restartServer(1_000);
+            case 1 -> store.delayedUntilNs = store.nowNs() + TimeUnit.MILLISECONDS.toNanos(random.nextInt(12_000));
+            case 2 -> store.failOver();
+            case 3 -> store.moveNode(1 + random.nextInt(store.disks.all.size()), "z", "r" + random.nextInt(2));
+            default -> {}
+        }
+        final ExtentKind kind = ExtentKind.replicas(random.nextBoolean() ? Store.THICK : Store.THIN, Store.MIB, 3);
+        return random.nextInt(5) == 0 && store.allocate(kind).isDone() ? 1 : 0;
     }
 
     private static void heal(final Store store) {
@@ -110,6 +143,9 @@ class KeeperHistoryTest {
             final PolicyCluster cluster = volumes.cluster;
             final Store store = cluster.store;
             final PolicyOracle oracle = new PolicyOracle(cluster);
+            if (seed % 2 == 1) {
+ store.enablePrefetching();
+ }
             for (int step = 0; step < STEPS; step++) {
                 volumes.use();
                 if (random.nextInt(10) == 0) {
@@ -125,6 +161,7 @@ class KeeperHistoryTest {
                 oracle.noteFaults();
                 store.pass(random.nextInt(10) == 0 ? 10_000 : 200);
                 cluster.assertSafe();
+                store.assertNothingIsUnderCounted();
             }
             heal(store);
             oracle.awaitRest();
@@ -171,6 +208,9 @@ class KeeperHistoryTest {
         try (Store store = new Store(8, random)) {
             final SafetyOracle oracle = new SafetyOracle(store, fault);
             store.tap = oracle;
+            if (seed % 2 == 1) {
+ store.enablePrefetching();
+ }
             store.configure(ConfigKey.TOPOLOGY_STABLE_MS, 0);
             store.configure(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_000);
             store.configure(ConfigKey.RECOVER_DELAY_MS, 8_000);
@@ -184,6 +224,7 @@ class KeeperHistoryTest {
                 }
                 operate(store, oracle, random);
                 store.pass(random.nextInt(10) == 0 ? 3_000 : 200);
+                store.assertNothingIsUnderCounted();
             }
             return oracle.seen;
         } catch (final AssertionError broken) {

@@ -313,7 +313,8 @@ class KeeperPrefetchTest {
                 Named.of("server restart", store -> store.restartServer(5_000)),
                 Named.of("failover", store -> {
                     store.connect();
-                    store.protocol.onLeaderChange(store, store.nowNs());
+                    store.pass(300);
+ store.failOver();
                 }),
                 Named.of("keeper restart", store -> store.restart(store.table.asOnDisk())));
     }

@@ -1,5 +1,6 @@
 package io.stowage.client.keeper;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.BlockingQueries;
@@ -318,6 +319,15 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
         }
     }
 
+    /** The session goes on with another leader, and the frames in flight are lost. */
+    void failOver() {
+        if (isConnected) {
+            toServer.clear();
+            toClient.clear();
+            protocol.onLeaderChange(this, nowNs());
+        }
+    }
+
     void loseReplies() {
         assertThat(toClient).isNotEmpty();
         toClient.clear();
@@ -532,13 +542,37 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
             final long thick = bytes(row, _ -> true) - thin;
             if (row.thick() != thick
                     || row.thinNominal() != thin
-                    || row.allocated() != thick + row.thinUsed()
+                    || row.prefetched() != stockBytes(row)
+ || row.allocated() != thick + row.thinUsed() + row.prefetched()
                     || row.thickPrioritized() + row.thinNominalPrioritized()
                             != bytes(row, spaceClass -> SpaceClass.priority(spaceClass) == Priority.PRIORITIZED)) {
                 return false;
             }
         }
         return queries().slots().values().stream().allMatch(slots -> slots == 0);
+    }
+
+    /** What the keeper has in stock in a tier of a chunk. */
+    private long stockBytes(final SpaceRow row) {
+        return IntStream.range(0, SpaceClass.COUNT)
+                .filter(spaceClass -> SpaceClass.tier(spaceClass) == row.tier())
+                .mapToLong(spaceClass -> keeper.ledger().prefetchedBytes(row.chunk(), spaceClass))
+                .sum();
+    }
+
+    void enablePrefetching() {
+        settings.maxPrefetchedExtents = 1_000;
+        settings.maxPrefetchedBytes = Long.MAX_VALUE;
+    }
+
+    /** No byte can be promised twice: the server counts all that is in the table or in stock. */
+    void assertNothingIsUnderCounted() {
+        for (final SpaceRow row : queries().space()) {
+            final long reserved = row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx();
+            assertThat(row.thick() + row.thinNominal() + reserved + row.prefetched())
+                    .as("%s", row)
+                    .isGreaterThanOrEqualTo(bytes(row, _ -> true) + stockBytes(row));
+        }
     }
 
     /** What the table has in a tier of a chunk, of some space classes. */

@@ -133,6 +133,8 @@ class SimulationTest {
                 "snapshot",
                 "started afresh",
                 "state lost",
+                "stock dropped",
+                "stock used without a session",
                 "superseded process stopped",
                 "tier withdrawn",
                 "two sessions of one incarnation",

@@ -66,6 +66,10 @@ public final class ExtentManagerTrial implements AutoCloseable {
                 .toList();
     }
 
+    MemberFleet fleet() {
+        return fleet;
+    }
+
     public Path ca() {
         return fleet.root().resolve("clients/extent-manager/ca.crt");
     }

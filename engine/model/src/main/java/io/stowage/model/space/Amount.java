@@ -5,10 +5,16 @@ package io.stowage.model.space;
  *
  * @param bytes   nominal bytes of them.
  * @param rxBytes nominal bytes of them.
+ * @param prefetchedBytes nominal bytes in stock; only a report has any.
  */
-public record Amount(long segments, long bytes, long rxSegments, long rxBytes) {
+public record Amount(long segments, long bytes, long rxSegments, long rxBytes, long prefetchedBytes) {
     /** Nothing. */
     public static final Amount NONE = new Amount(0, 0, 0, 0);
+
+    /** Without stock. */
+    public Amount(final long segments, final long bytes, final long rxSegments, final long rxBytes) {
+        this(segments, bytes, rxSegments, rxBytes, 0);
+    }
 
     /** Segments without reposition destinations. */
     public static Amount of(final long segments, final long bytes) {
@@ -18,13 +24,13 @@ public record Amount(long segments, long bytes, long rxSegments, long rxBytes) {
     /** The sum. */
     public Amount plus(final Amount other) {
         return new Amount(
-                segments + other.segments, bytes + other.bytes, rxSegments + other.rxSegments, rxBytes + other.rxBytes);
+                segments + other.segments, bytes + other.bytes, rxSegments + other.rxSegments, rxBytes + other.rxBytes, prefetchedBytes + other.prefetchedBytes);
     }
 
     /** The difference: what is left; negative where more was taken than there was. */
     public Amount minus(final Amount other) {
         return new Amount(
-                segments - other.segments, bytes - other.bytes, rxSegments - other.rxSegments, rxBytes - other.rxBytes);
+                segments - other.segments, bytes - other.bytes, rxSegments - other.rxSegments, rxBytes - other.rxBytes, prefetchedBytes - other.prefetchedBytes);
     }
 
     /** Reposition destinations. */
@@ -32,9 +38,9 @@ public record Amount(long segments, long bytes, long rxSegments, long rxBytes) {
         return new Amount(0, 0, segments, bytes);
     }
 
-    /** Nominal bytes of segments and reposition destinations together, bytes. */
+    /** Nominal bytes of segments, reposition destinations and stock together, bytes. */
     public long allBytes() {
-        return bytes + rxBytes;
+        return bytes + rxBytes + prefetchedBytes;
     }
 
     /** Whether some figure is below zero: true if more was taken than there was. */

@@ -238,16 +238,17 @@ public final class SpaceModel {
                 chunkTier.aging(priority),
                 thinPending.bytes(),
                 thinHeld.rxBytes() + thinPending.rxBytes(),
-                thinHeld.bytes());
+                thinHeld.bytes(), thickHeld.prefetchedBytes() + thinHeld.prefetchedBytes());
     }
 
     /**
-     * What may be live now and was not counted as live before: reservations that the report covers, reposition destinations
+     * What may be live now and was not counted as live before: reservations that the report covers and stock, unless they are in stock now, reposition destinations
      * that ended, thick segments that are gone and may have become thin, or growth that no reservation explains.
      */
     private static long liveAfterReport(final Amount old, final Amount dropped, final Amount now, final long madeThin) {
         final long rxEnded = Math.max(0, old.rxBytes() + dropped.rxBytes() - now.rxBytes());
-        return Math.max(dropped.bytes() + rxEnded + madeThin, now.bytes() - old.bytes());
+        final long leftReserve = Math.max(0, dropped.bytes() + old.prefetchedBytes() - now.prefetchedBytes());
+        return Math.max(leftReserve + rxEnded + madeThin, now.bytes() - old.bytes());
     }
 
     private void becameLive(final RowKey key, final long bytes) {

@@ -12,6 +12,7 @@ package io.stowage.model.space;
  * @param thinPending  thin reservations not yet covered by a report.
  * @param thinRx       thin reposition destinations.
  * @param thinNominal  nominal bytes of the live thin segments.
+ * @param prefetched   nominal bytes in stock, thick and thin.
  */
 public record Terms(
         long thick,
@@ -22,10 +23,10 @@ public record Terms(
         long thinNewAging,
         long thinPending,
         long thinRx,
-        long thinNominal) {
+        long thinNominal, long prefetched) {
     /** What counts as taken: bytes; thinNominal is no part of it. */
     public long allocated() {
-        return thickAllocated() + thinAllocated();
+        return thickAllocated() + thinAllocated() + prefetched;
     }
 
     /** The thick part of what counts as taken, bytes. */
@@ -44,7 +45,7 @@ public record Terms(
      * @return bytes.
      */
     public long nominal() {
-        return thickAllocated() + thinNominal + thinPending + thinRx;
+        return thickAllocated() + thinNominal + thinPending + thinRx + prefetched;
     }
 
     /** The sum, term by term. */
@@ -58,6 +59,6 @@ public record Terms(
                 thinNewAging + other.thinNewAging,
                 thinPending + other.thinPending,
                 thinRx + other.thinRx,
-                thinNominal + other.thinNominal);
+                thinNominal + other.thinNominal, prefetched + other.prefetched);
     }
 }

@@ -1,0 +1,105 @@
+package io.stowage.engine;
+
+import static io.stowage.engine.EngineFixture.EXTENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.PrefetchQueryEncoder;
+import io.stowage.codecs.PrefetchReplyDecoder;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.RepositionKind;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.ReportChecksum;
+import io.stowage.codecs.wire.SpaceRowsWriter;
+import io.stowage.engine.local.Sender;
+import io.stowage.engine.state.RulesLevel;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The prefetched term and the allowance, for clients other than the keeper. */
+class PrefetchTest {
+    private static final int THICK = 0;
+
+    private static EngineFixture fixture(final int level, final long... extentsByChunk) {
+        final EngineFixture fixture = new EngineFixture(level);
+        fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 600_000);
+        for (int i = 0; i < extentsByChunk.length; i++) {
+            fixture.healthyChunk(i + 1, extentsByChunk[i] * EXTENT);
+        }
+        fixture.connectEm(1, 1);
+        return fixture;
+    }
+
+    private static ResultCode reportStock(
+            final EngineFixture fixture,
+            final int chunk,
+            final long segments,
+            final long bytes,
+            final boolean isInChecksum) {
+        fixture.reportBegin(1, 1);
+        final SpaceRowsWriter rows = fixture.local.reportRows(fixture.em(1, 1), 1);
+        final long checksum = rows.row(chunk, THICK, 0, 0, 0, 0);
+        rows.prefetched(segments, bytes);
+        fixture.local.submit(rows.encodedLength());
+        return fixture.reportEnd(
+                1, 1, 1, checksum + (isInChecksum ? ReportChecksum.ofPrefetched(chunk, THICK, segments, bytes) : 0));
+    }
+
+    private static long allowance(final EngineFixture fixture, final int pool, final int segments, final long bytes) {
+        fixture.local.submit(fixture.local
+                .begin(new PrefetchQueryEncoder(), new Sender(Role.OPERATOR, 0, 1, 1))
+                .pool(pool)
+                .segments((short) segments)
+                .segmentBytes(bytes)
+                .encodedLength());
+        return fixture.local.reply(new PrefetchReplyDecoder()).extents();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "4, 2, 512, true,  OK",
+        "4, 2, 512, false, LEDGER_MISMATCH",
+        "3, 2, 512, true,  LEDGER_MISMATCH",
+        "4, 0, 512, true,  MALFORMED",
+        "4, 2,   0, true,  MALFORMED",
+        "4, 2,  -1, true,  MALFORMED"
+    })
+    void shouldCountAStockWholeOrRefuseTheReport(
+            final int level, final long segments, final long bytes, final boolean isInChecksum, final ResultCode result) {
+        try (EngineFixture fixture = fixture(level, 100)) {
+            assertThat(reportStock(fixture, 1, segments, bytes, isInChecksum)).isEqualTo(result);
+
+            assertThat(fixture.space(1).allocated()).isEqualTo(result == ResultCode.OK ? bytes : 0);
+            fixture.engine.verify();
+        }
+    }
+
+    @Test
+    void shouldAllowAnEighthOfWhatFitsBeyondTheReserve() {
+        try (EngineFixture fixture = fixture(RulesLevel.NEWEST, 1_000, 1_000, 1_000)) {
+            assertThat(allowance(fixture, 0, 3, EXTENT)).isEqualTo((950 - 50) / 8);
+            assertThat(allowance(fixture, 0, 4, EXTENT)).isZero();
+            assertThat(allowance(fixture, 0, 0, EXTENT)).isZero();
+            assertThat(allowance(fixture, 0, 3, 0)).isZero();
+            assertThat(allowance(fixture, 9, 3, EXTENT)).isZero();
+        }
+    }
+
+    @Test
+    void shouldRecallAStockThatBlocksARebuild() {
+        try (EngineFixture fixture = fixture(RulesLevel.NEWEST, 1_000, 1_000, 1_000, 10)) {
+            fixture.local.isolate(new Sender(Role.OPERATOR, 0, 1, 1), 3, true);
+            reportStock(fixture, 4, 9, 9 * EXTENT, true);
+            assertThat(allowance(fixture, 0, 2, EXTENT)).isPositive();
+
+            fixture.reposition(1, 1, RepositionKind.RECOVER, Provision.THICK, 3, 1, 2);
+
+            assertThat(fixture.repositioned().destination()).isZero();
+            assertThat(allowance(fixture, 0, 2, EXTENT)).isZero();
+            fixture.tick(31_000);
+            assertThat(allowance(fixture, 0, 2, EXTENT)).isPositive();
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.client.space.ExtentLedger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The stock of a simulated extent manager. It dies with the process. The engine must count each segment like a grant, until it is used or dropped. */
+final class PrefetchedSegments {
+    private final World world;
+    private final GrantsUnderWay grants;
+    private final List<Segment> segments = new ArrayList<>();
+
+    PrefetchedSegments(final World world, final GrantsUnderWay grants) {
+        this.world = world;
+        this.grants = grants;
+    }
+
+    boolean isEmpty() {
+        return segments.isEmpty();
+    }
+
+    void add(final Segment segment) {
+        segments.add(segment);
+        if (!segment.isForgotten()) {
+            grants.add(segment);
+        }
+    }
+
+    void forEachCounted(final Consumer<Segment> consumer) {
+        segments.stream().filter(segment -> !segment.isForgotten()).forEach(consumer);
+    }
+
+    /** Moves any segment into the table. This needs no session. */
+    void useAny(final ExtentLedger ledger, final ExtentTable table) {
+        final Segment segment = removeAny();
+        ledger.usePrefetched(segment.chunk, segment.spaceClass(), segment.bytes);
+        segment.takenFromStock(ledger.version());
+        table.take(segment);
+    }
+
+    void dropAny(final ExtentLedger ledger) {
+        final Segment segment = removeAny();
+        ledger.dropPrefetched(segment.chunk, segment.spaceClass(), segment.bytes);
+    }
+
+    void dropAll(final ExtentLedger ledger) {
+        while (!isEmpty()) {
+            dropAny(ledger);
+        }
+    }
+
+    /** The engine was told to forget them. */
+    void forgotten() {
+        forEachCounted(grants::ended);
+        segments.forEach(segment -> segment.forgotten(true));
+    }
+
+    /** The process has died. */
+    void clear() {
+        forEachCounted(grants::ended);
+        segments.clear();
+    }
+
+    private Segment removeAny() {
+        final Segment segment = segments.remove(world.below(segments.size()));
+        if (!segment.isForgotten()) {
+            grants.ended(segment);
+        }
+        return segment;
+    }
+}
