@@ -1,36 +1,45 @@
 package io.stowage.examples;
 
-import io.stowage.client.ExtentManagerClient;
 import io.stowage.client.SessionContext;
-import io.stowage.client.blocking.AllocatedItem;
-import io.stowage.client.space.ReserveAction;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentKeeper;
+import io.stowage.client.keeper.ExtentKind;
+import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
-import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Tier;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
-/** Asks where the three replicas of an extent would go, and gives the space back. */
+/** Allocates an extent of three replicas from a stock of prefetched placements, and deletes it again. */
 public final class FirstProgram {
-    public static void main(final String... args) {
+    public static void main(final String... args) throws IOException {
         final SessionContext session = new SessionContext()
                 .channel(args[0])
                 .embeddedDriver(true)
                 .senderId(99)
                 .incarnation(System.currentTimeMillis());
-        final ExtentManagerClient.Context context = new ExtentManagerClient.Context()
-                .session(session)
-                .listener((correlationId, version, reply) -> {
-                    AllocatedItem.listOf(reply)
-                            .forEach(item -> System.out.println(item.result() + " " + item.locations()));
-                    return ReserveAction.ABANDON;
-                });
-        try (ExtentManagerClient client = ExtentManagerClient.connect(context)) {
-            final int thick = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
-            client.reserveForAllocation(thick, Purpose.NEW, 3, 1, 0);
-            while (client.protocol().requestsInFlight() > 0) {
-                client.poll();
+        final int thick = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
+        final ExtentKind kind = ExtentKind.replicas(thick, 1 << 20, 3);
+        final MemoryStore store = new MemoryStore();
+        try (ExtentKeeper keeper =
+                ExtentKeeper.connect(new ExtentKeeper.Context(session, store, store).prefetch(1_000, 1L << 30))) {
+            // A real program would go about its work while the stock fills.
+            keeper.prefetch(ExtentPolicy.of(kind));
+            final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+            while (keeper.prefetchStatus().extents() == 0 && System.nanoTime() - endNs < 0) {
+                session.idleStrategy().idle(keeper.poll());
             }
+
+            final CompletableFuture<Extent> extent = keeper.allocate(1, kind);
+            final String source = extent.isDone() ? "from stock" : "from the server";
+            while (!extent.isDone()) {
+                session.idleStrategy().idle(keeper.poll());
+            }
+            System.out.println("chunks " + extent.join().currentChunks() + ", " + source);
+            keeper.delete(1);
         }
     }
 }

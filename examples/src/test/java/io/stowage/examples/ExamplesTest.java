@@ -74,7 +74,7 @@ class ExamplesTest {
     }
 
     @Test
-    void shouldAnswerTheFirstProgram() throws IOException, InterruptedException {
+    void shouldAnswerTheFirstPrograms() throws IOException, InterruptedException {
         launchServer(Secrets.NONE);
         try (BlockingOperator operator = operator()) {
             assertThat(operator.configure(ConfigKey.EXTENT_BYTES, EXTENT_BYTES).isOk())
@@ -85,7 +85,15 @@ class ExamplesTest {
         final Process program = start("first", FirstProgram.class, "aeron:udp?endpoint=" + server().endpoint());
 
         assertThat(program.waitFor()).as(output("first")).isZero();
-        assertThat(output("first")).matches("OK \\[\\[[123], [123], [123]]]\n");
+        assertThat(output("first")).matches("chunks \\[[123], [123], [123]], from stock\n");
+        try (BlockingOperator operator = operator()) {
+            await("the stock is released", () -> operator.space().stream().allMatch(row -> row.allocated() == 0));
+        }
+
+        final Process lowLevel = start("low", LowLevelProgram.class, "aeron:udp?endpoint=" + server().endpoint());
+
+        assertThat(lowLevel.waitFor()).as(output("low")).isZero();
+        assertThat(output("low")).matches("OK \\[\\[[123], [123], [123]]]\n");
     }
 
     @Test

@@ -12,8 +12,8 @@ class SdkPageTest {
     private static final Path PAGE = Path.of("..", "docs", "coding", "java.md");
 
     @Test
-    void shouldShowTheFirstProgramAsItIs() throws IOException {
-        final String program = Files.readString(Path.of("src/main/java/io/stowage/examples/FirstProgram.java"));
+    void shouldShowTheLowLevelProgramAsItIs() throws IOException {
+        final String program = Files.readString(Path.of("src/main/java/io/stowage/examples/LowLevelProgram.java"));
 
         assertThat(Files.readString(PAGE))
                 .contains("```java\n" + program.substring(program.indexOf("import ")) + "```\n");
