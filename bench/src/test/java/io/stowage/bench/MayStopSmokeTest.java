@@ -17,6 +17,7 @@ class MayStopSmokeTest {
                 .get(0);
 
         assertThat(row.get("extents").asInt()).isEqualTo(2_000);
+        assertThat(row.get("longestStartPollMs").asDouble()).isPositive();
         assertThat(row.get("wrongAnswers").asInt()).isZero();
     }
 }

@@ -67,7 +67,11 @@ class PrefetchTest {
         "4, 2,  -1, true,  MALFORMED"
     })
     void shouldCountAStockWholeOrRefuseTheReport(
-            final int level, final long segments, final long bytes, final boolean isInChecksum, final ResultCode result) {
+            final int level,
+            final long segments,
+            final long bytes,
+            final boolean isInChecksum,
+            final ResultCode result) {
         try (EngineFixture fixture = fixture(level, 100)) {
             assertThat(reportStock(fixture, 1, segments, bytes, isInChecksum)).isEqualTo(result);
 

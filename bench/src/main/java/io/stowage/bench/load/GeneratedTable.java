@@ -25,12 +25,12 @@ import java.util.stream.IntStream;
 import org.agrona.collections.IntHashSet;
 import org.jspecify.annotations.Nullable;
 
-/** A table of extents whose three replicas are in different zones. None was ever written, so the disks are empty and nothing needs a copy. */
+/** A table of extents whose three replicas are in different zones. The disks have all segments, so nothing needs a copy. */
 final class GeneratedTable implements ExtentTable, Disks {
     private static final ExtentKind KIND = ExtentKind.replicas(BenchFleet.THICK, 1 << 20, 3);
 
     private final List<Extent> extents = new ArrayList<>();
-    private final Map<Integer, List<Extent>> byChunk = new HashMap<>();
+    private final Map<Integer, List<StoredSegment>> listings = new HashMap<>();
 
     /** The chunks are those of a {@link FleetShape}, in its order. */
     GeneratedTable(final int[] chunks, final int count) {
@@ -43,7 +43,7 @@ final class GeneratedTable implements ExtentTable, Disks {
             final Extent extent = new Extent(
                     id,
                     KIND,
-                    0,
+                    1,
                     IntStream.range(0, KIND.segments())
                             .mapToObj(i ->
                                     segments.get(random.nextInt(chunks.length / FleetShape.ZONES) * FleetShape.ZONES
@@ -51,9 +51,10 @@ final class GeneratedTable implements ExtentTable, Disks {
                             .toList());
             extents.add(extent);
             extent.segments()
-                    .forEach(segment -> byChunk.computeIfAbsent(segment.chunk(), _ -> new ArrayList<>())
-                            .add(extent));
+                    .forEach(segment -> listings.computeIfAbsent(segment.chunk(), _ -> new ArrayList<>())
+                            .add(new StoredSegment(extent.id(), segment.chunk(), 1)));
         }
+        listings.replaceAll((_, listing) -> List.copyOf(listing));
     }
 
     /** Extents that have all their replicas on these chunks. */
@@ -87,11 +88,6 @@ final class GeneratedTable implements ExtentTable, Disks {
     }
 
     @Override
-    public Collection<Extent> extentsOn(final int chunk) {
-        return byChunk.getOrDefault(chunk, List.of());
-    }
-
-    @Override
     public @Nullable Extent extent(final long id) {
         return id < extents.size() ? extents.get((int) id) : null;
     }
@@ -118,7 +114,7 @@ final class GeneratedTable implements ExtentTable, Disks {
 
     @Override
     public CompletableFuture<List<StoredSegment>> list(final Chunk chunk) {
-        return CompletableFuture.completedFuture(List.of());
+        return CompletableFuture.completedFuture(listings.getOrDefault(chunk.id(), List.of()));
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -53,31 +54,38 @@ public final class MayStopBenchmark {
     public static MayStopReport run(
             final int chunks, final List<Integer> sizes, final int checks, final PrintStream progress) {
         final FleetShape shape = new FleetShape(chunks);
+        progress.println("warming up");
+        measureTable(shape, Collections.min(sizes), 1);
         final List<MayStopReport.Row> rows = new ArrayList<>();
         for (final int extents : sizes) {
             progress.println(Numbers.format("%,d extents", extents));
-            try (RunDirectory directory = new RunDirectory(null);
-                    LoadedServer server =
-                            LoadedServer.threaded(directory.path(), shape.limits(), IdleStrategyKind.BACKOFF);
-                    Aeron aeron = server.connectAeron()) {
-                final GeneratedTable table = new GeneratedTable(server.build(aeron, shape), extents);
-                try (ExtentKeeper keeper = ExtentKeeper.connect(new ExtentKeeper.Context(
-                                        server.session(aeron, Role.EXTENT_MANAGER, KEEPER), table, table)
-                                .balance(false));
-                        BlockingOperator operator =
-                                BlockingOperator.connect(server.session(aeron, Role.OPERATOR, 0), TIMEOUT_NS)) {
-                    // It has filled the fleet with reservations, and would answer no check.
-                    operator.command(() -> operator.client().removeEm(BenchFleet.FILLING_EM))
-                            .orThrow();
-                    rows.add(new MayStopBenchmark(keeper, operator).measure(table, checks));
-                }
-            }
+            rows.add(measureTable(shape, extents, checks));
         }
         return new MayStopReport(rows, chunks, checks, Machine.now());
     }
 
+    private static MayStopReport.Row measureTable(final FleetShape shape, final int extents, final int checks) {
+        try (RunDirectory directory = new RunDirectory(null);
+                LoadedServer server =
+                        LoadedServer.threaded(directory.path(), shape.limits(), IdleStrategyKind.BACKOFF);
+                Aeron aeron = server.connectAeron()) {
+            final GeneratedTable table = new GeneratedTable(server.build(aeron, shape), extents);
+            try (ExtentKeeper keeper = ExtentKeeper.asyncConnect(
+                            new ExtentKeeper.Context(server.session(aeron, Role.EXTENT_MANAGER, KEEPER), table, table)
+                                    .balance(false));
+                    BlockingOperator operator =
+                            BlockingOperator.connect(server.session(aeron, Role.OPERATOR, 0), TIMEOUT_NS)) {
+                // It has filled the fleet with reservations, and would answer no check.
+                operator.command(() -> operator.client().removeEm(BenchFleet.FILLING_EM))
+                        .orThrow();
+                return new MayStopBenchmark(keeper, operator).measure(table, checks);
+            }
+        }
+    }
+
     private MayStopReport.Row measure(final GeneratedTable table, final int checks) {
         awaitIdle();
+        final long longestStartPollNs = longestPollNs;
         final double[] answersMs = new double[checks];
         final double[] walksMs = new double[checks];
         int wrong = 0;
@@ -119,7 +127,8 @@ public final class MayStopBenchmark {
                 longestPollNs / NS_PER_MS,
                 walksMs[checks / 2],
                 (double) table.indexBytes() / extents,
-                wrong);
+                wrong,
+                longestStartPollNs / NS_PER_MS);
     }
 
     /** After its start a keeper reviews every extent, compares every disk, and reports. */

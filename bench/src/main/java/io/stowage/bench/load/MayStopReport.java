@@ -9,6 +9,7 @@ import java.util.Locale;
 /** Stop checks by the size of the keeper's table. */
 public record MayStopReport(List<Row> rows, int chunks, int checks, Machine machine) implements Report {
     private static final double TARGET_MS = 5_000;
+    private static final double TARGET_POLL_RATIO = 2;
 
     /** Copies the list. */
     public MayStopReport {
@@ -24,6 +25,7 @@ public record MayStopReport(List<Row> rows, int chunks, int checks, Machine mach
      * @param walkMs         the floor: processor time of one walk over the table that counts the same, the median.
      * @param bytesPerExtent heap that the keeper's index takes.
      * @param wrongAnswers   checks whose answer or count differs from that of the walk.
+     * @param longestStartPollMs processor time of the longest {@code poll()} while the keeper connects, reviews all extents and compares all disks.
      */
     public record Row(
             int extents,
@@ -32,11 +34,20 @@ public record MayStopReport(List<Row> rows, int chunks, int checks, Machine mach
             double longestPollMs,
             double walkMs,
             double bytesPerExtent,
-            int wrongAnswers) {}
+            int wrongAnswers,
+            double longestStartPollMs) {
+        double longestOfAllMs() {
+            return Math.max(longestPollMs, longestStartPollMs);
+        }
+    }
 
     @Override
     public boolean hasFailed() {
         return rows.stream().anyMatch(row -> row.wrongAnswers > 0);
+    }
+
+    private double pollRatio(final Row row) {
+        return row.longestOfAllMs() / rows.getFirst().longestOfAllMs();
     }
 
     @Override
@@ -46,15 +57,17 @@ public record MayStopReport(List<Row> rows, int chunks, int checks, Machine mach
                         .column("answer, ms", "%.0f", Row::medianMs)
                         .column("slowest, ms", "%.0f", Row::slowestMs)
                         .column("longest poll, ms", "%.1f", Row::longestPollMs)
+                        .column("at start, ms", "%.1f", Row::longestStartPollMs)
+                        .column("longest / first table's", "%.2f", this::pollRatio)
                         .column("one walk, ms", "%.1f", Row::walkMs)
                         .column("longest poll / walk", "%.3f", row -> row.longestPollMs / row.walkMs)
                         .column("bytes an extent", "%.1f", Row::bytesPerExtent)
                         .column("wrong", Row::wrongAnswers)
-                        .verdict("target", row -> row.slowestMs <= TARGET_MS)
+                        .verdict("target", row -> row.slowestMs <= TARGET_MS && pollRatio(row) <= TARGET_POLL_RATIO)
                         .text()
                 + String.format(
                         Locale.ROOT,
-                        "%nTarget: an answer within 5 s. %,d chunks, %d checks a table; %s%n",
+                        "%nTarget: an answer within 5 s, and no poll over twice the first table's longest. %,d chunks, %d checks a table; %s%n",
                         chunks,
                         checks,
                         machine.describe());

@@ -6,6 +6,7 @@ import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.Reposition;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -29,6 +30,7 @@ final class Books {
     private final NavigableMap<Long, LongHashSet> unreported = new TreeMap<>();
 
     private final ExtentIndex extentIndex = new ExtentIndex();
+    private final ExtentsByChunk byChunk = new ExtentsByChunk();
     private final long[] extentsByWidth = new long[Long.SIZE];
     private final Map<Integer, Long> staleByChunk = new HashMap<>();
     private LongConsumer listener = _ -> {};
@@ -62,6 +64,14 @@ final class Books {
 
     ExtentIndex index() {
         return extentIndex;
+    }
+
+    ExtentsByChunk.Walk extentsOn(final int chunk) {
+        return byChunk.walk(chunk);
+    }
+
+    Iterator<long[]> pagesForBalance(final int chunk) {
+        return byChunk.walkAround(chunk);
     }
 
     ExtentLedger ledger() {
@@ -194,6 +204,11 @@ final class Books {
         }
         listener.accept(extent.id());
         for (final Segment segment : extent.segments()) {
+            if (sign > 0) {
+                byChunk.add(segment.chunk(), extent.id());
+            } else {
+                byChunk.remove(segment.chunk(), extent.id());
+            }
             if (segment.isStale()) {
                 staleByChunk.merge(segment.chunk(), sign, (had, more) -> had + more == 0 ? null : had + more);
             }

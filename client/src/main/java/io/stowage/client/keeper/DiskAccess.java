@@ -1,6 +1,7 @@
 package io.stowage.client.keeper;
 
 import io.stowage.codecs.Tier;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -33,16 +34,13 @@ final class DiskAccess {
     }
 
     /** All tiers. */
-    CompletableFuture<List<DiskSegment>> list(final Chunk chunk) {
+    CompletableFuture<Iterator<DiskSegment>> list(final Chunk chunk) {
         if (disks instanceof TieredDisks tiered) {
-            return tiered.list(chunk, Tier.CAPACITY)
-                    .thenCombine(
-                            tiered.list(chunk, Tier.PERFORMANCE),
-                            (capacity, performance) -> Stream.concat(
-                                            in(Tier.CAPACITY, capacity), in(Tier.PERFORMANCE, performance))
-                                    .toList());
+            return in(Tier.CAPACITY, tiered.list(chunk, Tier.CAPACITY))
+                    .thenCombine(in(Tier.PERFORMANCE, tiered.list(chunk, Tier.PERFORMANCE)), Stream::concat)
+                    .thenApply(Stream::iterator);
         }
-        return disks.list(chunk).thenApply(listing -> in(null, listing).toList());
+        return in(null, disks.list(chunk)).thenApply(Stream::iterator);
     }
 
     CompletableFuture<?> delete(final Chunk chunk, final DiskSegment segment) {
@@ -51,7 +49,10 @@ final class DiskAccess {
                 : disks.delete(chunk, segment.extent());
     }
 
-    private static Stream<DiskSegment> in(final @Nullable Tier tier, final List<StoredSegment> listing) {
-        return listing.stream().map(each -> new DiskSegment(each.extent(), each.chunk(), tier, each.generation()));
+    /** The listing is read over many polls, and the application may reuse its list meanwhile. */
+    private static CompletableFuture<Stream<DiskSegment>> in(
+            final @Nullable Tier tier, final CompletableFuture<List<StoredSegment>> listing) {
+        return listing.thenApply(segments -> List.copyOf(segments).stream()
+                .map(each -> new DiskSegment(each.extent(), each.chunk(), tier, each.generation())));
     }
 }

@@ -8,8 +8,10 @@ import io.stowage.client.space.ExtentState;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +30,10 @@ import org.jspecify.annotations.Nullable;
  * handler.
  */
 public final class ExtentKeeper implements AutoCloseable {
+    private static final long RELEASE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+
     private final Keeper keeper;
+    private final IdleStrategy idleStrategy;
     private final ExtentManagerClient client;
     private final NanoClock clock;
 
@@ -46,6 +51,7 @@ public final class ExtentKeeper implements AutoCloseable {
                 .listener(keeper);
         client = waits ? ExtentManagerClient.connect(below) : ExtentManagerClient.asyncConnect(below);
         clock = session.nanoClock();
+        idleStrategy = session.idleStrategy();
         keeper.attach(client.protocol());
     }
 
@@ -85,7 +91,8 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Performs pending work, which includes calls to the {@link ExtentTable} and the {@link Disks}.
+     * Performs pending work, which includes calls to the {@link ExtentTable} and the {@link Disks}. The work of one call
+     * does not grow with the table, so call it again at once if it has done any.
      *
      * @return the amount of work done; 0 if idle.
      */
@@ -253,11 +260,35 @@ public final class ExtentKeeper implements AutoCloseable {
         return keeper.policyStatus();
     }
 
-    /** Closes the session. Copies in progress are not saved in the table; they are repeated after the next start. */
+    /**
+     * Closes the session. Copies in progress are not saved in the table; they are repeated after the next start. A
+     * connected keeper first releases its prefetched placements, and waits up to two seconds for that.
+     */
     @Override
     public void close() {
-        client.close();
-        keeper.close();
+        try {
+            releaseStock();
+        } finally {
+            client.close();
+            keeper.close();
+        }
+    }
+
+    private void releaseStock() {
+        if (client.isClosed() || !client.isReady() || !keeper.releaseStock()) {
+            return;
+        }
+        client.protocol().reportSpace();
+        // Not the session's clock, which a test may have stopped.
+        final long endNs = System.nanoTime() + RELEASE_TIMEOUT_NS;
+        while (client.isReady() && client.protocol().isReporting() && System.nanoTime() - endNs < 0) {
+            idleStrategy.idle(client.poll());
+            if (keeper.prefetchStatus().extents() > 0) {
+                // A refill was in flight.
+                keeper.releaseStock();
+                client.protocol().reportSpace();
+            }
+        }
     }
 
     /** Configuration of an {@link ExtentKeeper}, with fluent setters. Use each context for one keeper only. */

@@ -16,9 +16,8 @@ public interface ExtentTable {
     Collection<Extent> extents();
 
     /**
-     * Returns the extents that have a segment on a chunk. Called when the chunk changes state, once per balance plan
-     * that moves data off it, and each time its disk is reconciled. The default implementation scans {@link #extents};
-     * override it with an index for a large table.
+     * Returns the extents that have a segment on a chunk. The keeper has an index of its own and does not call this
+     * method. The default implementation scans {@link #extents}.
      *
      * @param chunk the chunk id.
      * @return the extents with a segment on that chunk.
@@ -28,7 +27,7 @@ public interface ExtentTable {
     }
 
     /**
-     * Looks up an extent.
+     * Looks up an extent. One {@link ExtentKeeper#poll()} makes up to a few thousand such calls.
      *
      * @param id the extent id.
      * @return the current state of the extent, or null if it does not exist.

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The parts of an {@link ExtentKeeper}, tied together, without a session or a clock: it hears what the protocol hears, and is polled after it. */
 final class Keeper implements ExtentListener {
+    private static final int CHUNKS_PER_POLL = 16;
     private static final long FINDINGS_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Parts parts;
@@ -42,7 +43,11 @@ final class Keeper implements ExtentListener {
     private final Attachments attachments;
     private final PolicyScan policies;
     private final LeaseOwners leaseOwners;
-    private boolean isAllReviewed;
+    private final ExtentReviews reviews;
+
+    /** False until the first listing has been passed on. The review of all extents covers that one. */
+    private boolean hasFollowed;
+
     private long findingsAtNs;
     private long polledAtNs;
 
@@ -55,6 +60,7 @@ final class Keeper implements ExtentListener {
         prefetcher = new Prefetcher(parts);
         allocations = new Allocations(parts, prefetcher);
         repairs = new Repairs(parts, this::onDoubt);
+        reviews = new ExtentReviews(books, repairs);
         comparisons = new Comparisons(parts, repairs);
         tiering = new Tiering(parts, repairs);
         conversions = tiering.conversions();
@@ -104,25 +110,20 @@ final class Keeper implements ExtentListener {
         return work;
     }
 
-    /** One chunk a poll: the walk over its extents may be long. */
     private int followChunks(final long nowNs) {
-        if (!isAllReviewed) {
-            // Also those on chunks that the server no longer knows, of which no news will come.
-            books.table().extents().forEach(extent -> repairs.review(extent.id(), nowNs));
-        }
         int work = 0;
-        for (int id; (work == 0 || !isAllReviewed) && (id = chunks.nextChanged()) != 0; work++) {
+        for (int id; (work < CHUNKS_PER_POLL || !hasFollowed) && (id = chunks.nextChanged()) != 0; work++) {
             comparisons.onChanged(id, nowNs);
-            if (isAllReviewed) {
-                books.table().extentsOn(id).forEach(extent -> repairs.review(extent.id(), nowNs));
+            if (hasFollowed) {
+                reviews.onChanged(id);
             }
             final Chunk chunk = chunks.get(id);
             if (chunk != null) {
                 parts.settings().chunkListener.accept(chunk);
             }
         }
-        isAllReviewed = true;
-        return work;
+        hasFollowed = true;
+        return work + reviews.poll(nowNs);
     }
 
     private static DiskFinding finding(final Map<Integer, Long> byChunk) {
@@ -224,6 +225,13 @@ final class Keeper implements ExtentListener {
                 leftovers.count(),
                 sum(comparisons.lost()),
                 sum(comparisons.unknown()));
+    }
+
+    /** Whether there was a stock, which the next report releases. */
+    boolean releaseStock() {
+        final boolean hasStock = prefetcher.isUsed();
+        prefetcher.dropAll();
+        return hasStock;
     }
 
     void close() {

@@ -81,6 +81,10 @@ final class Prefetcher {
         return settings.maxPrefetchedExtents > 0 && settings.maxPrefetchedBytes > 0;
     }
 
+    boolean isUsed() {
+        return !stocks.isEmpty();
+    }
+
     /** As of the last poll. */
     boolean isConnected() {
         return isConnected;

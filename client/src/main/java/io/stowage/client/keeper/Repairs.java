@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,6 +18,7 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,7 +141,14 @@ final class Repairs implements MovableSegments {
 
     @Override
     public long[] extentsOn(final int chunk) {
-        return books.table().extentsOn(chunk).stream().mapToLong(Extent::id).toArray();
+        final LongStream.Builder ids = LongStream.builder();
+        pagesOn(chunk).forEachRemaining(page -> Arrays.stream(page).forEach(ids));
+        return ids.build().toArray();
+    }
+
+    @Override
+    public Iterator<long[]> pagesOn(final int chunk) {
+        return books.pagesForBalance(chunk);
     }
 
     @Override

@@ -43,6 +43,10 @@ public final class ExtentIndex {
     private final int[][] buckets = new int[BUCKETS][];
     private final Int2IntHashMap ordinals = new Int2IntHashMap(-1);
     private final IntArrayList chunkIds = new IntArrayList();
+
+    /** No extent has ever had a higher id. Most applications count upwards, so a new extent needs no search. */
+    private long highestId = Long.MIN_VALUE;
+
     private Observer observer = (_, _, _) -> {};
 
     /** An empty index. */
@@ -113,6 +117,7 @@ public final class ExtentIndex {
         final long id = id(record, 0);
         final boolean isAttached = node != 0 || zone != 0;
         remove(id);
+        highestId = Math.max(highestId, id);
         final int bucket = bucketOf(id);
         final int offset = buckets[bucket][0];
         final int[] records = resize(bucket, offset + record.length + (isAttached ? ATTACHMENT : 0));
@@ -227,6 +232,9 @@ public final class ExtentIndex {
 
     /** The offset of an extent in its bucket; 0: it is not there. */
     int find(final long id) {
+        if (id > highestId) {
+            return 0;
+        }
         final int[] records = buckets[bucketOf(id)];
         for (int offset = FIRST; offset < records[0]; offset = next(records, offset)) {
             if (id(records, offset) == id) {

@@ -2,6 +2,7 @@ package io.stowage.client.space;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import org.agrona.collections.Long2LongCounterMap;
 
 /**
  * What an extent manager's tables hold, summed per chunk and space class, with the changes of each open space version kept
@@ -32,6 +33,10 @@ public final class ExtentLedger {
     private final SpaceRows base;
     private final SpaceRows late;
     private final RowSum sum = new RowSum();
+
+    /** Nominal bytes in stock by row, all versions together. */
+    private final Long2LongCounterMap stock = new Long2LongCounterMap(0);
+
     private final ArrayDeque<SpaceRows> spare = new ArrayDeque<>();
     private SpaceRows[] changes = new SpaceRows[4];
     private long[] versions = new long[4];
@@ -191,6 +196,7 @@ public final class ExtentLedger {
     void addPrefetched(final long version, final int chunk, final int spaceClass, final long segmentBytes) {
         requireKey(chunk, spaceClass);
         changesOf(version).changePrefetched(SpaceRows.key(chunk, spaceClass), 1, segmentBytes);
+        stock.addAndGet(SpaceRows.key(chunk, spaceClass), segmentBytes);
         changeCount++;
     }
 
@@ -218,7 +224,12 @@ public final class ExtentLedger {
      */
     public void dropPrefetched(final int chunk, final int spaceClass, final long segmentBytes) {
         final long key = SpaceRows.key(chunk, spaceClass);
-        sumOf(chunk, spaceClass).requirePrefetched(key, version(), segmentBytes);
+        if (segmentBytes < 1 || stock.get(key) < segmentBytes) {
+            throw new IllegalArgumentException(
+                    "cannot take a segment of " + segmentBytes + " bytes from the stock of chunk " + chunk + ", class "
+                            + spaceClass + ": it has " + stock.get(key) + " bytes");
+        }
+        stock.addAndGet(key, -segmentBytes);
         // Never in the base or an older version: a report that lacks the stored segment must still have it in stock.
         changesOf(version()).changePrefetched(key, -1, -segmentBytes);
         changeCount++;
@@ -232,7 +243,7 @@ public final class ExtentLedger {
      * @return bytes.
      */
     public long prefetchedBytes(final int chunk, final int spaceClass) {
-        return sumOf(chunk, spaceClass).prefetchedBytes();
+        return stock.get(SpaceRows.key(chunk, spaceClass));
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.stowage.client.space;
 
+import java.util.Iterator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link MovePicker} needs to know of an extent manager's table. Calls come from {@code poll()}. */
@@ -11,6 +13,17 @@ public interface MovableSegments {
      * @return the application's own ids, in an array that the picker may keep and change.
      */
     long[] extentsOn(int chunk);
+
+    /**
+     * The same in pages. The picker reads one page a poll, and the next only when it has tried all extents of the last. Override it if listing a whole chunk
+     * takes too long for one poll.
+     *
+     * @param chunk id.
+     * @return at least one page, which may be empty; by default {@link #extentsOn} is the only one.
+     */
+    default Iterator<long[]> pagesOn(final int chunk) {
+        return List.of(extentsOn(chunk)).iterator();
+    }
 
     /**
      * Describes the move of one of these segments, which may never be granted. The extent may have changed since it was listed.

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,6 +61,9 @@ public final class MovePicker {
 
         /** Those before {@link #untried} have not had their turn. Null until they are needed. */
         private long @Nullable [] extents;
+
+        /** The pages of the first round. Null until they are needed. */
+        private @Nullable Iterator<long[]> pages;
 
         /** Local replicas that the first round has passed over; null in the second round. */
         private @Nullable LongArrayList local = new LongArrayList();
@@ -232,7 +236,7 @@ public final class MovePicker {
         return work + pickForBalance();
     }
 
-    /** Lists one chunk at most: the walk over its extents may be long. */
+    /** Reads one page at most: that may be all extents of a chunk. */
     private int pickForBalance() {
         int looks = 0;
         boolean hasListed = false;
@@ -242,12 +246,14 @@ public final class MovePicker {
                 due.remove().isDue = false;
             } else if (quota.extents != null) {
                 pick(quota, draw(quota, quota.extents));
-                beginSecondRound(quota);
+                advance(quota);
             } else if (hasListed) {
                 break;
             } else {
-                quota.extents = segments.extentsOn(quota.place.chunk);
+                quota.pages = quota.pages == null ? segments.pagesOn(quota.place.chunk) : quota.pages;
+                quota.extents = quota.pages.next();
                 quota.untried = quota.extents.length;
+                advance(quota);
                 hasListed = true;
             }
             looks++;
@@ -261,8 +267,12 @@ public final class MovePicker {
         return looks;
     }
 
-    private static void beginSecondRound(final Quota quota) {
-        if (quota.untried == 0 && quota.local != null) {
+    /** After the last extent of a page comes the next page, and then the second round. */
+    private static void advance(final Quota quota) {
+        if (quota.untried == 0 && quota.pages != null && quota.pages.hasNext()) {
+            quota.extents = null;
+            quota.untried = Integer.MAX_VALUE;
+        } else if (quota.untried == 0 && quota.local != null) {
             quota.extents = quota.local.toLongArray();
             quota.untried = quota.extents.length;
             quota.local = null;
@@ -315,5 +325,6 @@ public final class MovePicker {
     private static void close(final Quota quota) {
         quota.isClosed = true;
         quota.extents = null;
+        quota.pages = null;
     }
 }

@@ -6,16 +6,12 @@ final class RowSum {
     private long bytes;
     private long rxSegments;
     private long rxBytes;
-    private long prefetchedSegments;
-    private long prefetchedBytes;
 
     RowSum clear() {
         segments = 0;
         bytes = 0;
         rxSegments = 0;
         rxBytes = 0;
-        prefetchedSegments = 0;
-        prefetchedBytes = 0;
         return this;
     }
 
@@ -26,8 +22,6 @@ final class RowSum {
             bytes += rows.bytesAt(slot);
             rxSegments += rows.rxSegmentsAt(slot);
             rxBytes += rows.rxBytesAt(slot);
-            prefetchedSegments += rows.prefetchedSegmentsAt(slot);
-            prefetchedBytes += rows.prefetchedBytesAt(slot);
         }
         return this;
     }
@@ -42,14 +36,6 @@ final class RowSum {
 
     long rxSegments() {
         return rxSegments;
-    }
-
-    long prefetchedBytes() {
-        return prefetchedBytes;
-    }
-
-    void requirePrefetched(final long key, final long asOf, final long segmentBytes) {
-        requireLeft("prefetched segments", key, asOf, 1, segmentBytes, prefetchedSegments, prefetchedBytes);
     }
 
     /** Whether taking the given away leaves neither a negative count nor bytes without segments; negative: growth. */

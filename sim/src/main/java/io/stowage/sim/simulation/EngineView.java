@@ -115,7 +115,8 @@ final class EngineView {
                     row.thinNewAgingPrioritized(),
                     row.thinPendingPrioritized(),
                     row.thinRxPrioritized(),
-                    row.thinNominalPrioritized(), row.prefetchedPrioritized());
+                    row.thinNominalPrioritized(),
+                    row.prefetchedPrioritized());
             final Terms normal = new Terms(
                     row.thick() - prioritized.thick(),
                     row.thickPending() - prioritized.thickPending(),
@@ -125,7 +126,8 @@ final class EngineView {
                     row.thinNewAging() - prioritized.thinNewAging(),
                     row.thinPending() - prioritized.thinPending(),
                     row.thinRx() - prioritized.thinRx(),
-                    row.thinNominal() - prioritized.thinNominal(), row.prefetched() - prioritized.prefetched());
+                    row.thinNominal() - prioritized.thinNominal(),
+                    row.prefetched() - prioritized.prefetched());
             rows.add(new SpaceRow((int) row.chunk(), row.tier(), row.capacity(), row.allocated(), normal, prioritized));
         }
         return rows;

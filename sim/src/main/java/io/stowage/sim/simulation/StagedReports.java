@@ -27,10 +27,15 @@ final class StagedReports {
         final Staged staged = byEm.computeIfAbsent((int) fragment.header().sender(), absent -> new Staged());
         for (final ReportSpaceRowsDecoder.RowsDecoder row : fragment.rows()) {
             final RowKey key = new RowKey((int) row.chunk(), row.tier(), row.provision(), row.priority());
-            final Amount amount = new Amount(row.segments(), row.bytes(), row.rxSegments(), row.rxBytes(), row.prefetchedBytes());
+            final Amount amount =
+                    new Amount(row.segments(), row.bytes(), row.rxSegments(), row.rxBytes(), row.prefetchedBytes());
             staged.rows.merge(key, amount, Amount::plus);
             staged.count++;
-            staged.checksum += ReportChecksum.ofPrefetched(key.chunk(), SpaceClass.of(key.tier(), key.provision(), key.priority()), row.prefetchedSegments(), row.prefetchedBytes());
+            staged.checksum += ReportChecksum.ofPrefetched(
+                    key.chunk(),
+                    SpaceClass.of(key.tier(), key.provision(), key.priority()),
+                    row.prefetchedSegments(),
+                    row.prefetchedBytes());
             staged.checksum += ReportChecksum.ofRow(
                     key.chunk(),
                     SpaceClass.of(key.tier(), key.provision(), key.priority()),

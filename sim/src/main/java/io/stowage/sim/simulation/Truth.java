@@ -150,6 +150,7 @@ final class Truth {
                 0,
                 0,
                 0,
-                nominal.getOrDefault(thin, 0L), 0);
+                nominal.getOrDefault(thin, 0L),
+                0);
     }
 }

@@ -144,8 +144,8 @@ class KeeperHistoryTest {
             final Store store = cluster.store;
             final PolicyOracle oracle = new PolicyOracle(cluster);
             if (seed % 2 == 1) {
- store.enablePrefetching();
- }
+                store.enablePrefetching();
+            }
             for (int step = 0; step < STEPS; step++) {
                 volumes.use();
                 if (random.nextInt(10) == 0) {
@@ -209,8 +209,8 @@ class KeeperHistoryTest {
             final SafetyOracle oracle = new SafetyOracle(store, fault);
             store.tap = oracle;
             if (seed % 2 == 1) {
- store.enablePrefetching();
- }
+                store.enablePrefetching();
+            }
             store.configure(ConfigKey.TOPOLOGY_STABLE_MS, 0);
             store.configure(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_000);
             store.configure(ConfigKey.RECOVER_DELAY_MS, 8_000);

@@ -314,7 +314,7 @@ class KeeperPrefetchTest {
                 Named.of("failover", store -> {
                     store.connect();
                     store.pass(300);
- store.failOver();
+                    store.failOver();
                 }),
                 Named.of("keeper restart", store -> store.restart(store.table.asOnDisk())));
     }

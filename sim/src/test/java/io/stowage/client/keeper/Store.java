@@ -1,6 +1,5 @@
 package io.stowage.client.keeper;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.BlockingQueries;
@@ -52,6 +51,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -543,7 +543,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
             if (row.thick() != thick
                     || row.thinNominal() != thin
                     || row.prefetched() != stockBytes(row)
- || row.allocated() != thick + row.thinUsed() + row.prefetched()
+                    || row.allocated() != thick + row.thinUsed() + row.prefetched()
                     || row.thickPrioritized() + row.thinNominalPrioritized()
                             != bytes(row, spaceClass -> SpaceClass.priority(spaceClass) == Priority.PRIORITIZED)) {
                 return false;

@@ -60,14 +60,15 @@ class PrefetchIT {
                     .secretsFile(cluster.secrets())
                     .senderId(7)
                     .incarnation(1);
-            try (ExtentKeeper keeper =
-                            ExtentKeeper.asyncConnect(new ExtentKeeper.Context(session, store, store).prefetch(64, 1L << 30));
+            try (ExtentKeeper keeper = ExtentKeeper.asyncConnect(
+                            new ExtentKeeper.Context(session, store, store).prefetch(64, 1L << 30));
                     thread) {
                 keeper.prefetch(ExtentPolicy.of(KIND));
                 final var _ = thread.scheduleWithFixedDelay(keeper::poll, 0, 3, TimeUnit.MILLISECONDS);
                 await(() -> total(cluster, "prefetched") == 192 * MIB);
                 assertThat(fleet.command("em", "show", "7", "--dir", operator)).contains("PREFETCHED", "192");
-                final JsonNode shown = JsonMapper.shared().readTree(fleet.command("em", "show", "7", "--dir", operator, "--json"));
+                final JsonNode shown =
+                        JsonMapper.shared().readTree(fleet.command("em", "show", "7", "--dir", operator, "--json"));
                 assertThat(shown.get("prefetchedSegments").asLong()).isEqualTo(192);
                 assertThat(shown.get("reportedBytes").asLong()).isZero();
 
@@ -77,7 +78,9 @@ class PrefetchIT {
                 fleet.process(follower).kill();
                 await(() -> !call(keeper::isReady));
                 IntStream.rangeClosed(1, 40)
-                        .forEach(id -> assertThat(call(() -> keeper.allocate(id, KIND).isDone())).isTrue());
+                        .forEach(id -> assertThat(
+                                        call(() -> keeper.allocate(id, KIND).isDone()))
+                                .isTrue());
                 fleet.start(leader);
                 fleet.start(follower);
 
@@ -95,7 +98,8 @@ class PrefetchIT {
 
     private static long total(final ExtentManagerTrial cluster, final String term) {
         long bytes = 0;
-        for (final JsonNode row : cluster.ask(Role.OPERATOR, "{'command':'space'}").get("rows")) {
+        for (final JsonNode row :
+                cluster.ask(Role.OPERATOR, "{'command':'space'}").get("rows")) {
             bytes += row.get(term).asLong();
         }
         return bytes;

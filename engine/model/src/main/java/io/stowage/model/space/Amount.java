@@ -24,13 +24,21 @@ public record Amount(long segments, long bytes, long rxSegments, long rxBytes, l
     /** The sum. */
     public Amount plus(final Amount other) {
         return new Amount(
-                segments + other.segments, bytes + other.bytes, rxSegments + other.rxSegments, rxBytes + other.rxBytes, prefetchedBytes + other.prefetchedBytes);
+                segments + other.segments,
+                bytes + other.bytes,
+                rxSegments + other.rxSegments,
+                rxBytes + other.rxBytes,
+                prefetchedBytes + other.prefetchedBytes);
     }
 
     /** The difference: what is left; negative where more was taken than there was. */
     public Amount minus(final Amount other) {
         return new Amount(
-                segments - other.segments, bytes - other.bytes, rxSegments - other.rxSegments, rxBytes - other.rxBytes, prefetchedBytes - other.prefetchedBytes);
+                segments - other.segments,
+                bytes - other.bytes,
+                rxSegments - other.rxSegments,
+                rxBytes - other.rxBytes,
+                prefetchedBytes - other.prefetchedBytes);
     }
 
     /** Reposition destinations. */

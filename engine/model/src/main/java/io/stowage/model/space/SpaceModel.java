@@ -238,7 +238,8 @@ public final class SpaceModel {
                 chunkTier.aging(priority),
                 thinPending.bytes(),
                 thinHeld.rxBytes() + thinPending.rxBytes(),
-                thinHeld.bytes(), thickHeld.prefetchedBytes() + thinHeld.prefetchedBytes());
+                thinHeld.bytes(),
+                thickHeld.prefetchedBytes() + thinHeld.prefetchedBytes());
     }
 
     /**

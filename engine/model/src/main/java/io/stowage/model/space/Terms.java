@@ -23,7 +23,8 @@ public record Terms(
         long thinNewAging,
         long thinPending,
         long thinRx,
-        long thinNominal, long prefetched) {
+        long thinNominal,
+        long prefetched) {
     /** What counts as taken: bytes; thinNominal is no part of it. */
     public long allocated() {
         return thickAllocated() + thinAllocated() + prefetched;
@@ -59,6 +60,7 @@ public record Terms(
                 thinNewAging + other.thinNewAging,
                 thinPending + other.thinPending,
                 thinRx + other.thinRx,
-                thinNominal + other.thinNominal, prefetched + other.prefetched);
+                thinNominal + other.thinNominal,
+                prefetched + other.prefetched);
     }
 }

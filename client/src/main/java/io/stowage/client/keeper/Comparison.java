@@ -1,0 +1,197 @@
+package io.stowage.client.keeper;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One comparison of a disk with the table, in steps of bounded work: it reads what the table expects, asks for the listing, checks that, and marks what is missing.
+ *
+ * <p>Table and disk change meanwhile. So a segment counts as missing only if it was current in the same tier both before and after the listing, and is judged by
+ * the generation of before.
+ */
+final class Comparison {
+    /** A durable save costs as much as many lookups. */
+    private static final int SAVE_WORK = 16;
+
+    private enum Phase {
+        READ_TABLE,
+        AWAIT_LISTING,
+        CHECK_LISTING,
+        MARK_MISSING,
+        DONE,
+        FAILED
+    }
+
+    /** Sorted ids, and the extents as they were. An extent is null if no segment of it is expected, or once that was found. */
+    private static final class Expected {
+        private final long[] ids;
+        private final @Nullable Extent[] extents;
+
+        private Expected(final long[] ids, final @Nullable Extent[] extents) {
+            this.ids = ids;
+            this.extents = extents;
+        }
+    }
+
+    private final Parts parts;
+    private final Books books;
+    private final Repairs repairs;
+    private final Chunk chunk;
+    private final ExtentsByChunk.Walk walk;
+
+    /** By their first ids. */
+    private final NavigableMap<Long, Expected> expected = new TreeMap<>();
+
+    private Phase phase = Phase.READ_TABLE;
+    private @Nullable Iterator<DiskSegment> listing;
+    private int marked;
+    private long lost;
+    private long unknown;
+    private boolean isSaved = true;
+
+    Comparison(final Parts parts, final Repairs repairs, final Chunk chunk) {
+        this.parts = parts;
+        this.repairs = repairs;
+        this.chunk = chunk;
+        books = parts.books();
+        walk = books.extentsOn(chunk.id());
+    }
+
+    boolean isDone() {
+        return phase == Phase.DONE;
+    }
+
+    /** The disk could not be listed. */
+    boolean hasFailed() {
+        return phase == Phase.FAILED;
+    }
+
+    long lost() {
+        return lost;
+    }
+
+    long unknown() {
+        return unknown;
+    }
+
+    /** Whether the table has taken all marks. */
+    boolean isSaved() {
+        return isSaved;
+    }
+
+    /** Returns the work done, in lookups; 0 if there is nothing to do now. */
+    int step(final long nowNs) {
+        return switch (phase) {
+            case READ_TABLE -> readTable();
+            case CHECK_LISTING -> checkListing(nowNs);
+            case MARK_MISSING -> markMissing(nowNs);
+            case AWAIT_LISTING, DONE, FAILED -> 0;
+        };
+    }
+
+    private int readTable() {
+        final long[] ids = walk.next();
+        final @Nullable Extent[] extents = new Extent[ids.length];
+        boolean isAnyExpected = false;
+        for (int i = 0; i < ids.length; i++) {
+            final Extent extent = books.extent(ids[i]);
+            if (extent != null && extent.generation() > 0 && extent.isCurrentOn(chunk.id())) {
+                extents[i] = extent;
+                isAnyExpected = true;
+            }
+        }
+        if (isAnyExpected) {
+            expected.put(ids[0], new Expected(ids, extents));
+        }
+        if (!walk.hasNext()) {
+            phase = Phase.AWAIT_LISTING;
+            parts.calls()
+                    .start(
+                            "list the segments of chunk " + chunk.id(),
+                            () -> parts.disks().list(chunk),
+                            segments -> {
+                                listing = segments;
+                                phase = Phase.CHECK_LISTING;
+                            },
+                            () -> phase = Phase.FAILED);
+        }
+        return 1 + ids.length;
+    }
+
+    private int checkListing(final long nowNs) {
+        if (listing == null || !listing.hasNext()) {
+            listing = null;
+            phase = Phase.MARK_MISSING;
+            return 1;
+        }
+        final DiskSegment segment = listing.next();
+        if (segment.chunk() == chunk.id()) {
+            noteFound(segment);
+            if (segment.belongsTo(books.extent(segment.extent()))) {
+                return 1;
+            }
+        }
+        if (parts.leftovers().isExplained(segment, chunk.id())) {
+            parts.leftovers().add(segment, nowNs);
+        } else if (!repairs.isCopying(segment.extent())) {
+            unknown++;
+        }
+        return 3;
+    }
+
+    private void noteFound(final DiskSegment segment) {
+        final Map.Entry<Long, Expected> page = expected.floorEntry(segment.extent());
+        final int at = page == null ? -1 : Arrays.binarySearch(page.getValue().ids, segment.extent());
+        if (page != null && at >= 0) {
+            final Extent was = page.getValue().extents[at];
+            if (was != null && segment.belongsTo(was) && segment.generation() >= was.generation()) {
+                page.getValue().extents[at] = null;
+            }
+        }
+    }
+
+    private int markMissing(final long nowNs) {
+        final Map.Entry<Long, Expected> page = expected.firstEntry();
+        if (page == null) {
+            phase = Phase.DONE;
+            return 1;
+        }
+        final @Nullable Extent[] extents = page.getValue().extents;
+        while (marked < extents.length) {
+            final Extent was = extents[marked++];
+            if (was != null) {
+                onMissing(was, nowNs);
+                return SAVE_WORK;
+            }
+        }
+        expected.pollFirstEntry();
+        marked = 0;
+        return SAVE_WORK;
+    }
+
+    private void onMissing(final Extent was, final long nowNs) {
+        final Extent extent = books.extent(was.id());
+        if (extent == null
+                || !extent.isCurrentOn(chunk.id())
+                || extent.kind().tier() != was.kind().tier()) {
+            return;
+        }
+        if (extent.currentChunks().size() <= extent.kind().needed()) {
+            // The table keeps it: a disk that was only not mounted may yet come back with it.
+            lost++;
+            return;
+        }
+        try {
+            books.markStale(extent, chunk.id());
+        } catch (final IOException notSaved) {
+            parts.calls().tell("save extent " + extent.id(), notSaved);
+            isSaved = false;
+        }
+        repairs.review(extent.id(), nowNs);
+    }
+}

@@ -1,0 +1,62 @@
+package io.stowage.client.keeper;
+
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import org.agrona.collections.LongArrayList;
+
+/** Passes extents to {@link Repairs#review}, no faster than it plans them: all after the start, and those of each chunk that changes. */
+final class ExtentReviews {
+    private final Books books;
+    private final Repairs repairs;
+
+    /** They take turns, so that a lost chunk does not wait behind a large one that has only restarted. */
+    private final SequencedMap<Integer, ExtentsByChunk.Walk> walks = new LinkedHashMap<>();
+
+    /** Chunks that have changed during their walk. Restarting it at once might never reach the end. */
+    private final Set<Integer> again = new HashSet<>();
+
+    private final LongArrayList slice = new LongArrayList();
+    private int cursor;
+    private boolean isAllReviewed;
+
+    ExtentReviews(final Books books, final Repairs repairs) {
+        this.books = books;
+        this.repairs = repairs;
+    }
+
+    void onChanged(final int chunk) {
+        if (walks.containsKey(chunk)) {
+            again.add(chunk);
+        } else {
+            walks.put(chunk, books.extentsOn(chunk));
+        }
+    }
+
+    int poll(final long nowNs) {
+        int work = 0;
+        while (work < ExtentsByChunk.PAGE && !walks.isEmpty()) {
+            final Map.Entry<Integer, ExtentsByChunk.Walk> turn = walks.pollFirstEntry();
+            final long[] ids = turn.getValue().next();
+            Arrays.stream(ids).forEach(id -> repairs.review(id, nowNs));
+            work += 1 + ids.length;
+            if (turn.getValue().hasNext()) {
+                walks.put(turn.getKey(), turn.getValue());
+            } else if (again.remove(turn.getKey())) {
+                onChanged(turn.getKey());
+            }
+        }
+        if (slice.isEmpty() && !isAllReviewed) {
+            // This also finds the extents on chunks that the server no longer knows, of which no news will come.
+            cursor = books.index().slice(cursor, ExtentsByChunk.PAGE, slice);
+            isAllReviewed = cursor == 0;
+        }
+        for (; work < ExtentsByChunk.PAGE && !slice.isEmpty(); work++) {
+            repairs.review(slice.removeAt(slice.size() - 1), nowNs);
+        }
+        return work;
+    }
+}

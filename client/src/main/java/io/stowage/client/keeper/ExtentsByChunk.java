@@ -1,0 +1,184 @@
+package io.stowage.client.keeper;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import org.agrona.collections.Hashing;
+import org.agrona.collections.Int2ObjectHashMap;
+
+/** The ids of the extents on each chunk, sorted and in small pages, so that a chunk can be walked over many polls while its extents change. */
+final class ExtentsByChunk {
+    /** The most ids that one step of a walk returns. */
+    static final int PAGE = 256;
+
+    private static final long[] NO_IDS = {};
+
+    /** Never empty while it is in a list. */
+    private static final class Page {
+        private long[] ids = new long[4];
+        private int size;
+
+        /** The same as the last of the ids, without their cache miss. */
+        private long last;
+
+        int search(final long id) {
+            return id > last ? ~size : Arrays.binarySearch(ids, 0, size, id);
+        }
+
+        Page insert(final int at, final long id) {
+            if (size == ids.length) {
+                ids = Arrays.copyOf(ids, Math.min(PAGE, 2 * size));
+            }
+            System.arraycopy(ids, at, ids, at + 1, size++ - at);
+            ids[at] = id;
+            last = at == size - 1 ? id : last;
+            return this;
+        }
+
+        Page splitOffUpperHalf() {
+            final Page upper = new Page();
+            upper.ids = Arrays.copyOfRange(ids, size / 2, size);
+            upper.size = upper.ids.length;
+            upper.last = last;
+            size /= 2;
+            last = ids[size - 1];
+            return upper;
+        }
+    }
+
+    /** Returns each extent that is on the chunk during the whole walk exactly once, in the order of the ids. The last page may be empty. */
+    final class Walk implements Iterator<long[]> {
+        private final int chunk;
+        private long fromId = Long.MIN_VALUE;
+        private long toId = Long.MAX_VALUE;
+        private boolean isDone;
+
+        private Walk(final int chunk) {
+            this.chunk = chunk;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return !isDone;
+        }
+
+        @Override
+        public long[] next() {
+            final List<Page> pages = byChunk.getOrDefault(chunk, List.of());
+            if (isDone || pages.isEmpty() || pages.getLast().last < fromId) {
+                isDone = true;
+                return NO_IDS;
+            }
+            final int index = pageOf(pages, fromId);
+            final Page page = pages.get(index);
+            final int at = page.search(fromId);
+            isDone = index == pages.size() - 1 || page.last >= toId;
+            fromId = page.last + 1;
+            return Arrays.copyOfRange(page.ids, at < 0 ? ~at : at, page.size);
+        }
+    }
+
+    private final Int2ObjectHashMap<List<Page>> byChunk = new Int2ObjectHashMap<>();
+
+    /** The last page of a chunk, if known. Most extents are appended, and the way through the list costs several cache misses. */
+    private final Int2ObjectHashMap<Page> tails = new Int2ObjectHashMap<>();
+
+    private long turns;
+
+    void add(final int chunk, final long id) {
+        final Page tail = tails.get(chunk);
+        if (tail != null && tail.size < PAGE && id > tail.last) {
+            tail.insert(tail.size, id);
+        } else {
+            final List<Page> pages = byChunk.computeIfAbsent(chunk, _ -> new ArrayList<>());
+            add(pages, id);
+            tails.put(chunk, pages.getLast());
+        }
+    }
+
+    private static void add(final List<Page> pages, final long id) {
+        if (pages.isEmpty() || (pages.getLast().size == PAGE && id > pages.getLast().last)) {
+            pages.add(new Page().insert(0, id));
+            return;
+        }
+        final int index = pageOf(pages, id);
+        final Page page = pages.get(index);
+        final int at = page.search(id);
+        if (at < 0 && page.size == PAGE) {
+            pages.add(index + 1, page.splitOffUpperHalf());
+            add(pages, id);
+        } else if (at < 0) {
+            page.insert(~at, id);
+        }
+    }
+
+    void remove(final int chunk, final long id) {
+        final List<Page> pages = byChunk.get(chunk);
+        if (pages == null) {
+            return;
+        }
+        final int index = pageOf(pages, id);
+        final Page page = pages.get(index);
+        final int at = page.search(id);
+        if (at < 0) {
+            return;
+        }
+        System.arraycopy(page.ids, at + 1, page.ids, at, --page.size - at);
+        if (page.size == 0) {
+            pages.remove(index);
+            tails.remove(chunk);
+        } else {
+            page.last = page.ids[page.size - 1];
+            page.ids = page.size < page.ids.length / 4 ? Arrays.copyOf(page.ids, 2 * page.size) : page.ids;
+        }
+        if (pages.isEmpty()) {
+            byChunk.remove(chunk);
+        }
+    }
+
+    Walk walk(final int chunk) {
+        return new Walk(chunk);
+    }
+
+    /** Like {@link #walk}, but each call begins at another page, so that extents which cannot move do not keep the others from being tried. It may
+     * return an extent twice. */
+    Iterator<long[]> walkAround(final int chunk) {
+        final List<Page> pages = byChunk.getOrDefault(chunk, List.of());
+        final Walk rest = new Walk(chunk);
+        final int start = Math.floorMod(Hashing.hash(++turns), Math.max(1, pages.size()));
+        if (start == 0) {
+            return rest;
+        }
+        final Walk first = new Walk(chunk);
+        first.fromId = pages.get(start).ids[0];
+        rest.toId = first.fromId - 1;
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return rest.hasNext();
+            }
+
+            @Override
+            public long[] next() {
+                return first.hasNext() ? first.next() : rest.next();
+            }
+        };
+    }
+
+    /** The first page whose ids reach this one, or else the last page. */
+    private static int pageOf(final List<Page> pages, final long id) {
+        int high = pages.size() - 1;
+        // Most applications number their extents in ascending order.
+        int low = id >= pages.get(high).ids[0] ? high : 0;
+        while (low < high) {
+            final int middle = (low + high) >>> 1;
+            if (pages.get(middle).last < id) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+}

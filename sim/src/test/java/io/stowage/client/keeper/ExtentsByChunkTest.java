@@ -1,0 +1,63 @@
+package io.stowage.client.keeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.TreeSet;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ExtentsByChunkTest {
+    private final ExtentsByChunk index = new ExtentsByChunk();
+    private final TreeSet<Long> model = new TreeSet<>();
+
+    private void change(final long id, final boolean adds) {
+        if (adds) {
+            index.add(1, id);
+            model.add(id);
+        } else {
+            index.remove(1, id);
+            model.remove(id);
+        }
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3})
+    void shouldWalkEachLastingExtentOnceWhileOthersComeAndGo(final int seed) {
+        final Random random = new Random(seed);
+        change(Long.MIN_VALUE, true);
+        change(Long.MAX_VALUE, seed == 1);
+        for (long id = 0; id < 1_000; id++) {
+            change(id, true);
+        }
+        for (final int addPercent : new int[] {90, 90, 50, 10, 0, 0, 0, 50}) {
+            for (int i = 0; i < 10_000; i++) {
+                change(random.nextLong(-3_000, 3_000), random.nextInt(100) < addPercent);
+            }
+            final List<Long> still = new ArrayList<>();
+            index.walk(1).forEachRemaining(page -> Arrays.stream(page).forEach(still::add));
+            assertThat(still).isEqualTo(List.copyOf(model));
+            final TreeSet<Long> around = new TreeSet<>();
+            index.walkAround(1).forEachRemaining(page -> Arrays.stream(page).forEach(around::add));
+            assertThat(List.copyOf(around)).isEqualTo(still);
+
+            final TreeSet<Long> lasting = new TreeSet<>(model);
+            final List<Long> walked = new ArrayList<>();
+            index.walk(1).forEachRemaining(page -> {
+                assertThat(page.length).isLessThanOrEqualTo(ExtentsByChunk.PAGE);
+                Arrays.stream(page).forEach(walked::add);
+                for (int i = 0; i < 200; i++) {
+                    final long id = random.nextLong(-3_000, 3_000);
+                    change(id, random.nextBoolean());
+                    lasting.remove(id);
+                }
+            });
+            assertThat(walked).isSorted().doesNotHaveDuplicates();
+            assertThat(new TreeSet<>(walked).containsAll(lasting)).isTrue();
+        }
+        assertThat(index.walk(2).next()).isEmpty();
+    }
+}
