@@ -6,7 +6,7 @@ import io.stowage.server.cluster.ElectionContext;
 import java.util.function.LongConsumer;
 
 /**
- * Doubles the candidate timeout after each ballot that this member loses as a candidate, and resets it when the election ends.
+ * Doubles the candidate timeout after each ballot that ends without a leader, and resets it when the election ends.
  *
  * <p>Aeron's candidate waits the whole timeout for a dead member's vote, so a short one speeds up failover. But a ballot takes a round
  * trip and two forced writes: with a fixed timeout below that, no leader would ever be elected. Runs on the consensus module's thread.
@@ -34,14 +34,19 @@ public final class BallotBackoff {
     private long timeoutNs(final ElectionState step) {
         if (step == ElectionState.CLOSED) {
             timeoutNs = firstNs;
-        } else if (last == ElectionState.CANDIDATE_BALLOT && isUndecided(step)) {
+        } else if (hasBallotFailed(step)) {
             timeoutNs = Math.min(2 * timeoutNs, longestNs);
         }
         last = step;
-        return timeoutNs;
+        // A candidate announces its term only after its own timeout. Voters that gave up then could nominate each
+        // other.
+        return step == ElectionState.FOLLOWER_BALLOT ? 2 * timeoutNs : timeoutNs;
     }
 
-    private static boolean isUndecided(final ElectionState step) {
-        return step == ElectionState.CANVASS || step == ElectionState.FOLLOWER_BALLOT;
+    /** Voters back off too, or they would give up on a slow candidate and stand against it. */
+    private boolean hasBallotFailed(final ElectionState step) {
+        return step == ElectionState.CANVASS
+                ? last == ElectionState.CANDIDATE_BALLOT || last == ElectionState.FOLLOWER_BALLOT
+                : step == ElectionState.FOLLOWER_BALLOT && last == ElectionState.CANDIDATE_BALLOT;
     }
 }

@@ -32,7 +32,10 @@ class BallotBackoffTest {
         assertThat(millisAfter(CANVASS, CANVASS, NOMINATE, CANDIDATE_BALLOT, CANDIDATE_BALLOT))
                 .isEqualTo(100);
         assertThat(millisAfter(CANVASS, CANVASS)).isEqualTo(200);
-        assertThat(millisAfter(CANDIDATE_BALLOT, FOLLOWER_BALLOT, CANVASS)).isEqualTo(400);
+        assertThat(millisAfter(CANDIDATE_BALLOT, FOLLOWER_BALLOT))
+                .as("a voter outwaits the candidate")
+                .isEqualTo(2 * 400);
+        assertThat(millisAfter(FOLLOWER_BALLOT, CANVASS)).isEqualTo(800);
         assertThat(millisAfter(CANDIDATE_BALLOT, CANVASS, CANDIDATE_BALLOT, CANVASS))
                 .isEqualTo(1_000);
     }
