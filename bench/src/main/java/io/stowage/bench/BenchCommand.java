@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
             FleetCommand.class,
             ClusterCommand.class,
             FailoverCommand.class,
+            LatencyCommand.class,
             CommandsCommand.class
         })
 final class BenchCommand implements Runnable {
@@ -39,6 +40,6 @@ final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "which benchmark? There are 'peers', 'micro', 'load', 'space', 'endurance', 'placement', 'recover', 'rebalance', 'may-stop', 'network', 'journal', 'replay', 'memory', 'snapshot', 'fleet', 'cluster', 'failover' and 'commands'");
+                "which benchmark? There are 'peers', 'micro', 'load', 'space', 'endurance', 'placement', 'recover', 'rebalance', 'may-stop', 'network', 'journal', 'replay', 'memory', 'snapshot', 'fleet', 'cluster', 'failover', 'latency' and 'commands'");
     }
 }

@@ -14,7 +14,7 @@ class BenchMainTest {
         assertThat(program.status()).isEqualTo(2);
         assertThat(program.err())
                 .isEqualToIgnoringNewLines(
-                        "stowage: which benchmark? There are 'peers', 'micro', 'load', 'space', 'endurance', 'placement', 'recover', 'rebalance', 'may-stop', 'network', 'journal', 'replay', 'memory', 'snapshot', 'fleet', 'cluster', 'failover' and 'commands' (try 'stowage bench --help')");
+                        "stowage: which benchmark? There are 'peers', 'micro', 'load', 'space', 'endurance', 'placement', 'recover', 'rebalance', 'may-stop', 'network', 'journal', 'replay', 'memory', 'snapshot', 'fleet', 'cluster', 'failover', 'latency' and 'commands' (try 'stowage bench --help')");
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /** The side of the clients: a media driver and an Aeron client for the sessions of both systems. Single-threaded. */
-final class BenchClients implements AutoCloseable {
+public final class BenchClients implements AutoCloseable {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(120);
     private static final double FILL_SHARE = 0.5;
 
@@ -33,7 +33,7 @@ final class BenchClients implements AutoCloseable {
      * @param idle       what its thread does when there is nothing to do, and the clients' too.
      * @param livenessNs silence after which the driver takes the other end for gone, nanoseconds.
      */
-    BenchClients(final IdleStrategyKind idle, final long livenessNs) {
+    public BenchClients(final IdleStrategyKind idle, final long livenessNs) {
         this.idle = idle;
         driver = MediaDriver.launch(new MediaDriver.Context()
                 .aeronDirectoryName(CommonContext.generateRandomDirName())
@@ -55,7 +55,7 @@ final class BenchClients implements AutoCloseable {
     }
 
     /** Registers and fills a fleet, and gives back the ids of its chunks. */
-    int[] build(final BenchedCluster cluster, final FleetShape shape) {
+    public int[] build(final BenchedCluster cluster, final FleetShape shape) {
         try (StowageClient operator = StowageClient.connect(session(cluster, Role.OPERATOR, 0))) {
             return new BenchFleet(new SessionCommander(operator, BenchedCluster.CLUSTER, idle.create()))
                     .build(shape, FILL_SHARE);
@@ -88,7 +88,8 @@ final class BenchClients implements AutoCloseable {
         CloseHelper.closeAll(aeron, driver);
     }
 
-    private SessionContext session(final BenchedCluster cluster, final Role role, final int sender) {
+    /** The settings of a session with a cluster. */
+    public SessionContext session(final BenchedCluster cluster, final Role role, final int sender) {
         return new SessionContext()
                 .aeron(aeron)
                 .channel("cluster:" + cluster.members())

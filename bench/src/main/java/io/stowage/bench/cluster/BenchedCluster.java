@@ -31,7 +31,7 @@ import org.agrona.concurrent.status.CountersReader;
 import org.jspecify.annotations.Nullable;
 
 /** The members of one system on loopback, each a process. Single-threaded, but for {@link #abandon}. */
-final class BenchedCluster implements AutoCloseable {
+public final class BenchedCluster implements AutoCloseable {
     static final UUID CLUSTER = new UUID(0xBE7C_0000_0000_4000L, 0x8000_0000_0000_5707L);
 
     private static final int PORTS_OF_A_MEMBER = 10;
@@ -56,7 +56,7 @@ final class BenchedCluster implements AutoCloseable {
      * @param times     how long they wait for each other.
      * @param replies   of the echo; null for Stowage.
      */
-    BenchedCluster(
+    public BenchedCluster(
             final MemberKind kind,
             final Path directory,
             final ClusterOptions options,
@@ -85,7 +85,7 @@ final class BenchedCluster implements AutoCloseable {
     }
 
     /** All members, as {@code cluster.members} names them. */
-    String members() {
+    public String members() {
         return members;
     }
 
@@ -95,7 +95,7 @@ final class BenchedCluster implements AutoCloseable {
     }
 
     /** Asks for a snapshot and waits for it: the leader takes it, the others refuse. */
-    boolean takeSnapshot() {
+    public boolean takeSnapshot() {
         return directories().stream()
                 .anyMatch(member -> ClusterTool.snapshot(
                         member.resolve("cluster").toFile(),
@@ -103,7 +103,7 @@ final class BenchedCluster implements AutoCloseable {
     }
 
     /** The value of one of Aeron's counters in each member. */
-    LongStream counters(final int typeId) {
+    public LongStream counters(final int typeId) {
         return directories().stream().mapToLong(home -> counter(home, typeId));
     }
 
@@ -119,7 +119,8 @@ final class BenchedCluster implements AutoCloseable {
         isPaused = false;
     }
 
-    void kill(final int member) {
+    /** Kills a member with SIGKILL, and returns when it is gone. */
+    public void kill(final int member) {
         processes.get(member).kill();
     }
 
@@ -133,13 +134,13 @@ final class BenchedCluster implements AutoCloseable {
     }
 
     /** Waits until every member is there, whatever it takes on a busy machine to start so many processes. */
-    void awaitStarted() {
+    public void awaitStarted() {
         // The first answer of a member comes once it was launched.
         processes.forEach(MemberProcess::commitPosition);
     }
 
     /** Waits until every member knows as much of the log to be agreed on as the most knowing does now. */
-    void awaitCaughtUp() {
+    public void awaitCaughtUp() {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         final long wanted = positions().max().orElseThrow();
         while (positions().min().orElseThrow() < wanted) {
@@ -152,7 +153,7 @@ final class BenchedCluster implements AutoCloseable {
     }
 
     /** Kills whatever runs, from another thread. */
-    void abandon() {
+    public void abandon() {
         List.copyOf(processes).forEach(MemberProcess::abandon);
     }
 

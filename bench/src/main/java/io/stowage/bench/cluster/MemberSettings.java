@@ -3,6 +3,7 @@ package io.stowage.bench.cluster;
 import io.stowage.bench.load.EchoReplies;
 import io.stowage.engine.Limits;
 import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.snapshot.SnapshotSettings;
@@ -70,6 +71,9 @@ public record MemberSettings(
                 .snapshots(new SnapshotSettings(0, 1, 0, 0))
                 .idleStrategy(idle)
                 .terminationHook(MemberProgram::endedByItself);
+        // As by default in `stowage serve`: on loopback, with the number of the member's UDP port.
+        context.admin(
+                new AdminSettings("localhost", context.members().member(member).port(), "bench"));
         context.elections()
                 .electionTimeoutNs(times.electionTimeoutNs())
                 .candidateTimeoutNs(times.candidateTimeoutNs())

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  */
 public record MemberTimes(long electionTimeoutNs, long candidateTimeoutNs, long livenessNs) {
     /** As members have them by default: a death is noticed. */
-    static final MemberTimes DEFAULT = new MemberTimes(
+    public static final MemberTimes DEFAULT = new MemberTimes(
             Key.CLUSTER_ELECTION_TIMEOUT.defaultNumber(),
             Key.CLUSTER_CANDIDATE_TIMEOUT.defaultNumber(),
             Key.MEDIA_LIVENESS_TIMEOUT.defaultNumber());

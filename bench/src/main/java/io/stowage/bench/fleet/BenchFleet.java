@@ -32,10 +32,12 @@ public final class BenchFleet {
     /** The session of the operator. */
     public static final long SESSION_ID = 7;
 
+    /** Of the first chunk of a node. */
+    static final int PORT = 10_000;
+
     private static final long CLUSTER_HIGH = 0x53_74_6F_77_61_67_65_31L;
     private static final long CLUSTER_LOW = 0x65_6E_64_75_72_61_6E_63L;
     private static final long SEED = 5707;
-    private static final int PORT = 10_000;
     private static final long FILL_SEGMENT_BYTES = 16L << 30;
     private static final int FILL_EXTENTS_PER_REQUEST = 100;
     private static final long LONG_SILENCE_MS = 3_600_000;

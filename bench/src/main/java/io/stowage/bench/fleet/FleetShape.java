@@ -105,4 +105,22 @@ public record FleetShape(int chunks) {
                 Math.max(few.stagedRows(), rows),
                 few.reservationRows());
     }
+
+    /**
+     * Like {@link #limits(int)}, for extent managers that all reserve on every chunk and report at the same time.
+     *
+     * @param extentManagers how many, besides those of {@link #limits()}.
+     */
+    public Limits limitsOfActive(final int extentManagers) {
+        final Limits usual = limits(extentManagers);
+        return new Limits(
+                usual.nodes(),
+                usual.domains(),
+                usual.pools(),
+                usual.chunks(),
+                usual.extentManagers(),
+                usual.spaceRows(),
+                usual.stagedRows() + extentManagers * chunks,
+                usual.reservationRows() + 2 * extentManagers * chunks);
+    }
 }

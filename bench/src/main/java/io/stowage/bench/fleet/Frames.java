@@ -2,6 +2,7 @@ package io.stowage.bench.fleet;
 
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.DiskGoneEncoder;
 import io.stowage.codecs.MemberAction;
 import io.stowage.codecs.MemberControlEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
@@ -9,6 +10,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.SetConfigEncoder;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.FreeWriter;
+import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import java.util.UUID;
 import org.agrona.MutableDirectBuffer;
@@ -53,6 +55,15 @@ public final class Frames {
         final MemberControlEncoder encoder = Blank.message(new MemberControlEncoder(), buffer, header);
         identity.writeTo(encoder.header(), next());
         return length(encoder.member(leader).action(MemberAction.HAND_OVER).encodedLength());
+    }
+
+    /** Reports that the disk of a node's first chunk is gone, which makes the chunk LOST. */
+    public int diskGone(final MutableDirectBuffer buffer, final String address) {
+        final DiskGoneEncoder encoder = Blank.message(new DiskGoneEncoder(), buffer, header);
+        identity.writeTo(encoder.header(), next());
+        final IpAddresses.Words ip = IpAddresses.parse(address);
+        encoder.ip().high(ip.high()).low(ip.low());
+        return length(encoder.port(BenchFleet.PORT).encodedLength());
     }
 
     /**

@@ -23,13 +23,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the three rows with the parts of their own benchmarks. */
+/** Measures the rows with the parts of their own benchmarks. */
 public final class HeadlineBenchmark {
     /** What each system does if it is not told otherwise. */
     private static final List<String> POLICIES = List.of("hdfs-default", "ozone-rack-aware");
+
+    /** How many times as fast as each peer the keeper should be with prefetching. */
+    private static final Map<String, Integer> PREFETCHING_TARGETS = Map.of("hdfs", 50, "ozone", 3);
 
     private static final int CLIENTS = 8;
     private static final int EXTENT_MANAGERS = 64;
@@ -104,9 +108,13 @@ public final class HeadlineBenchmark {
                 .filter(each -> !each.durable())
                 .forEach(each ->
                         notes.add(each.system() + " records no blocks, so its extents a second are not durable"));
-        final List<Row> rows = List.of(choice, durable(durable), rebuild());
+        final List<Row> rows = List.of(choice, durable(durable), rebuild(), prefetching(durable));
         return new HeadlineReport(
-                rows, durable.floorSyncsPerSecond(), notes.stream().distinct().toList(), machine);
+                rows,
+                ratios(durable),
+                durable.floorSyncsPerSecond(),
+                notes.stream().distinct().toList(),
+                machine);
     }
 
     private Row choice(final ClusterFiles files) {
@@ -153,8 +161,32 @@ public final class HeadlineBenchmark {
     private static Row durable(final DurableReport report) {
         final Row row =
                 new Row("extents placed and durable a second, " + CLIENTS + " clients", 0, new LinkedHashMap<>());
-        report.figures().forEach(each -> add(row, each.system(), each.extentsPerSecond()));
+        report.figures().stream()
+                .filter(each -> !each.system().equals(DurableBenchmark.PREFETCHING))
+                .forEach(each -> add(row, each.system(), each.extentsPerSecond()));
         return row;
+    }
+
+    /** The peers' figures are those for one extent a request in the row without prefetching. */
+    static Row prefetching(final DurableReport report) {
+        final Row row = new Row(
+                "extents a second, one a call with prefetching, " + CLIENTS + " clients", 0, new LinkedHashMap<>());
+        report.figures().stream()
+                .filter(each -> each.demand().isSingle() && !each.system().equals("stowage"))
+                .forEach(each -> add(row, each.system(), each.extentsPerSecond()));
+        return row;
+    }
+
+    static List<HeadlineReport.Ratio> ratios(final DurableReport report) {
+        final List<HeadlineReport.Ratio> ratios = new ArrayList<>();
+        for (final DurableReport.Figures each : report.figures()) {
+            final Double ratio = each.prefetchingOverThis();
+            final Integer target = PREFETCHING_TARGETS.get(each.family());
+            if (ratio != null && target != null) {
+                ratios.add(new HeadlineReport.Ratio(each.system(), ratio, target));
+            }
+        }
+        return ratios;
     }
 
     private Row rebuild() {

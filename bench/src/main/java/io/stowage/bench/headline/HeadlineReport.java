@@ -3,6 +3,7 @@ package io.stowage.bench.headline;
 import static io.stowage.bench.output.Numbers.format;
 
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Numbers;
 import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
@@ -12,16 +13,19 @@ import java.util.stream.Collectors;
 /**
  * Stowage beside its peers.
  *
+ * @param prefetchingRatios   of the row with prefetching, for each peer that ran.
  * @param floorSyncsPerSecond of the disk that had the logs.
  * @param notes               on what was left out, or is not alike.
  */
-public record HeadlineReport(List<Row> rows, double floorSyncsPerSecond, List<String> notes, Machine machine)
+public record HeadlineReport(
+        List<Row> rows, List<Ratio> prefetchingRatios, double floorSyncsPerSecond, List<String> notes, Machine machine)
         implements Report {
     private static final List<String> SYSTEMS = List.of("stowage", "hdfs", "ozone", "ceph");
 
     /** Keeps what is given. */
     public HeadlineReport {
         rows = List.copyOf(rows);
+        prefetchingRatios = List.copyOf(prefetchingRatios);
         notes = List.copyOf(notes);
     }
 
@@ -41,6 +45,14 @@ public record HeadlineReport(List<Row> rows, double floorSyncsPerSecond, List<St
         }
     }
 
+    /** Stowage's throughput over a peer's: the median of the ratios within a round. */
+    public record Ratio(String peer, double ratio, int target) {
+        String text() {
+            return "with prefetching / " + peer + ": " + format("%.1f", ratio) + " (target " + target + ": "
+                    + Numbers.verdict(ratio >= target) + ")\n";
+        }
+    }
+
     @Override
     public String text() {
         final Table<Row> table = Table.of(rows).column("", Row::title);
@@ -49,7 +61,11 @@ public record HeadlineReport(List<Row> rows, double floorSyncsPerSecond, List<St
                 .append("\n\nPairs are for 1 / 64 extents a request. Stowage's choice includes reservation and reply.")
                 .append(" The rebuild is simulated,\nby the others' rules and not their products. The disk takes ")
                 .append(format("%,.0f", floorSyncsPerSecond))
-                .append(" fdatasyncs a second.\n");
+                .append(" fdatasyncs a second.\n")
+                .append(
+                        "With prefetching, the keeper takes each extent from a stock that it refills in durable batches.")
+                .append(" The refills are timed;\nthe application's table is in memory.\n");
+        prefetchingRatios.forEach(ratio -> text.append(ratio.text()));
         notes.forEach(note -> text.append("note: ").append(note).append('\n'));
         return text.append(machine.describe()).append('\n').toString();
     }

@@ -1,4 +1,4 @@
-/** The table of three rows that stands in the README: a part of each of three benchmarks, with the peers beside us. */
+/** The table in the README: a part of each of three benchmarks, with the peers beside us. */
 @NullMarked
 package io.stowage.bench.headline;
 

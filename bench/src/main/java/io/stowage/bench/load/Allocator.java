@@ -9,6 +9,11 @@ interface Allocator extends AutoCloseable {
      */
     Turn take(Demand demand, long sliceNs);
 
+    /** Whether the log can have held all that was answered in a turn. */
+    default boolean isDurable(final Turn turn, final Demand demand) {
+        return turn.isDurable(demand);
+    }
+
     @Override
     void close();
 }

@@ -7,6 +7,11 @@ package io.stowage.bench.load;
  * @param extents of a request.
  */
 public record Demand(int clients, int extents) {
+    /** Whether a request is for one extent, as a call of the keeper is. */
+    public boolean isSingle() {
+        return extents == 1;
+    }
+
     /** For people. */
     public String text() {
         return clients + (clients == 1 ? " client x " : " clients x ") + extents;

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * and take turns. A peer that fails is noted and left out; if ours fails, the run does.
  */
 public final class DurableBenchmark implements AutoCloseable {
+    /** The name of Stowage's figures through a keeper with prefetching. */
+    public static final String PREFETCHING = "stowage-prefetching";
+
     private static final String OURS = "stowage";
 
     /** Ozone's storage container manager leaves the record of a block to another service. */
@@ -77,15 +80,15 @@ public final class DurableBenchmark implements AutoCloseable {
         try (RunDirectory directory = new RunDirectory(options.directory());
                 DurableBenchmark benchmark = new DurableBenchmark(options, directory.path(), progress)) {
             final Machine machine = Machine.now();
-            benchmark.start(shape, peers);
-            return benchmark.measure(machine);
+            // First, for their build and their start may take longer than our sessions may be silent.
+            benchmark.startPeers(shape, peers);
+            return benchmark.compare(shape, machine);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void start(final FleetShape shape, final Supplier<String> peers) {
-        // First, for their build and their start may take longer than our sessions may be silent.
+    private void startPeers(final FleetShape shape, final Supplier<String> peers) {
         try {
             final String classPath = peers.get();
             final Path cluster = directory.resolve("cluster.tsv");
@@ -101,32 +104,45 @@ public final class DurableBenchmark implements AutoCloseable {
         } catch (final BenchException e) {
             notes.add("the peers are left out: " + e.getMessage());
         }
+    }
+
+    private DurableReport compare(final FleetShape shape, final Machine machine) throws IOException {
         progress.println("bench: making " + shape.chunks() + " chunks");
         final int clients =
                 options.demands().stream().mapToInt(Demand::clients).max().orElseThrow();
-        entrants.addFirst(
-                new Entrant(OURS, true, new OwnAllocator(directory.resolve(OURS), shape, clients, options.idle())));
+        try (DurableServer server = new DurableServer(directory.resolve(OURS), shape, 2 * clients, options.idle());
+                Entrant prefetching = new Entrant(PREFETCHING, true, new KeeperAllocator(server, clients))) {
+            entrants.addFirst(new Entrant(OURS, true, new OwnAllocator(server, clients)));
+            return measure(prefetching, machine);
+        }
     }
 
-    private DurableReport measure(final Machine machine) throws IOException {
+    private DurableReport measure(final Entrant prefetching, final Machine machine) throws IOException {
         final long allNs = TimeUnit.SECONDS.toNanos(options.seconds());
-        final long slicesPerRound = 1 + (1L + PEERS.size()) * options.demands().size();
+        final long slicesPerRound = 1
+                + (1L + PEERS.size()) * options.demands().size()
+                + options.demands().stream().filter(Demand::isSingle).count();
         final int rounds = (int) Math.max(MIN_ROUNDS, Math.ceilDiv(allNs, slicesPerRound * MAX_SLICE_NS));
         final long sliceNs = allNs / (rounds * slicesPerRound);
         for (int round = 1; round <= rounds; round++) {
             progress.println("bench: warming up, round " + round + " of " + rounds);
-            round(sliceNs, PEER_WARM_UP * sliceNs);
+            round(prefetching, sliceNs, PEER_WARM_UP * sliceNs);
         }
         entrants.forEach(Entrant::forget);
+        prefetching.forget();
         final double[] floor = new double[rounds];
         for (int round = 1; round <= rounds; round++) {
             progress.println("bench: round " + round + " of " + rounds);
             floor[round - 1] = SyncFloor.perSecond(directory.resolve("floor"), sliceNs);
-            round(sliceNs, sliceNs);
+            round(prefetching, sliceNs, sliceNs);
         }
         final List<DurableReport.Figures> figures = new ArrayList<>();
         for (final Demand demand : options.demands()) {
-            entrants.forEach(each -> figures.add(each.figures(demand, entrants.getFirst())));
+            final Entrant keeper = demand.isSingle() ? prefetching : null;
+            entrants.forEach(each -> figures.add(each.figures(demand, entrants.getFirst(), keeper)));
+            if (keeper != null) {
+                figures.add(keeper.figures(demand, entrants.getFirst(), keeper));
+            }
         }
         final DurableReport.Setup setup = new DurableReport.Setup(
                 options.idle().toString(),
@@ -138,9 +154,12 @@ public final class DurableBenchmark implements AutoCloseable {
         return new DurableReport(figures, Numbers.median(floor), notes, setup, machine);
     }
 
-    private void round(final long ownNs, final long peerNs) {
+    private void round(final Entrant prefetching, final long ownNs, final long peerNs) {
         for (final Demand demand : options.demands()) {
             entrants.getFirst().takeTurn(demand, ownNs);
+            if (demand.isSingle()) {
+                prefetching.takeTurn(demand, ownNs);
+            }
             List.copyOf(entrants.subList(1, entrants.size())).forEach(peer -> attempt(peer, demand, peerNs));
         }
     }

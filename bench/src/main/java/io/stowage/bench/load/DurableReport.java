@@ -6,6 +6,7 @@ import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
 import io.stowage.bench.output.Table;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How many extents each system placed and made durable.
@@ -28,6 +29,7 @@ public record DurableReport(
      * @param durable          whether its log holds each extent before the answer.
      * @param extentsPerSecond median of the rounds, beside the least and the greatest.
      * @param oursOverThis     median of the ratios within a round.
+     * @param prefetchingOverThis the same for the keeper with prefetching; null unless a request is for one extent.
      * @param extents          of all rounds, and the records and syncs of its log meanwhile.
      */
     public record Figures(
@@ -38,6 +40,7 @@ public record DurableReport(
             double min,
             double max,
             double oursOverThis,
+            @Nullable Double prefetchingOverThis,
             long extents,
             long records,
             long syncs) {
@@ -71,6 +74,7 @@ public record DurableReport(
                 .column("min", "%,.0f", Figures::min)
                 .column("max", "%,.0f", Figures::max)
                 .column("stowage / this", "%.2f", Figures::oursOverThis)
+                .column("prefetching / this", "%.2f", Figures::prefetchingOverThis)
                 .column(
                         "extents a sync",
                         "%,.1f",

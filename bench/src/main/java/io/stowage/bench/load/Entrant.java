@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** One system of the {@link DurableBenchmark}: what it showed, round by round. */
 final class Entrant implements AutoCloseable {
@@ -29,7 +30,7 @@ final class Entrant implements AutoCloseable {
 
     void takeTurn(final Demand demand, final long sliceNs) {
         final Turn turn = allocator.take(demand, sliceNs);
-        if (isDurable && !turn.isDurable(demand)) {
+        if (isDurable && !allocator.isDurable(turn, demand)) {
             throw new BenchException(name + " answered for " + turn.extents() + " extents (" + demand.text() + ") with "
                     + turn.records() + " records and " + turn.syncs() + " syncs of its log, which is not durable");
         }
@@ -42,12 +43,9 @@ final class Entrant implements AutoCloseable {
     }
 
     /** Ours is set against this one round by round, for each round has its own noise. */
-    DurableReport.Figures figures(final Demand demand, final Entrant ours) {
+    DurableReport.Figures figures(final Demand demand, final Entrant ours, final @Nullable Entrant prefetching) {
         final List<Turn> all = turns(demand);
         final double[] rates = all.stream().mapToDouble(Turn::extentsPerSecond).toArray();
-        final double[] ratios = IntStream.range(0, rates.length)
-                .mapToDouble(round -> ours.turns(demand).get(round).extentsPerSecond() / rates[round])
-                .toArray();
         return new DurableReport.Figures(
                 name,
                 isDurable,
@@ -55,10 +53,17 @@ final class Entrant implements AutoCloseable {
                 Numbers.median(rates),
                 Arrays.stream(rates).min().orElseThrow(),
                 Arrays.stream(rates).max().orElseThrow(),
-                Numbers.median(ratios),
+                ours.medianRatio(demand, rates),
+                prefetching == null ? null : prefetching.medianRatio(demand, rates),
                 all.stream().mapToLong(Turn::extents).sum(),
                 all.stream().mapToLong(Turn::records).sum(),
                 all.stream().mapToLong(Turn::syncs).sum());
+    }
+
+    private double medianRatio(final Demand demand, final double[] otherRates) {
+        return Numbers.median(IntStream.range(0, otherRates.length)
+                .mapToDouble(round -> turns(demand).get(round).extentsPerSecond() / otherRates[round])
+                .toArray());
     }
 
     private List<Turn> turns(final Demand demand) {

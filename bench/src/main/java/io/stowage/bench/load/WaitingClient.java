@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WaitingClient {
     /** So small that the cluster does not fill up. The peers' blocks have this size too. */
-    private static final long EXTENT_BYTES = 1 << 20;
+    static final long EXTENT_BYTES = 1 << 20;
 
     private static final int MAX_EXTENTS = 1 << 10;
     private static final int BUFFER_LENGTH = 256;

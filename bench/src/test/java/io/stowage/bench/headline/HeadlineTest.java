@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.bench.BenchException;
 import io.stowage.bench.headline.HeadlineReport.Row;
+import io.stowage.bench.load.Demand;
+import io.stowage.bench.load.DurableBenchmark;
+import io.stowage.bench.load.DurableReport;
 import io.stowage.bench.output.Machine;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,12 +23,45 @@ class HeadlineTest {
     void shouldPrintPairsAndLeaveGapsWhereNothingWasMeasured() {
         final Row row = new Row("a second", 0, Map.of("ozone", List.of(7.0), "stowage", List.of(1_234.4, 56_000.0)));
 
-        final String text = new HeadlineReport(List.of(row), 900, List.of("hdfs is left out"), Machine.now()).text();
+        final String text =
+                new HeadlineReport(List.of(row), List.of(), 900, List.of("hdfs is left out"), Machine.now()).text();
 
         assertThat(text)
                 .containsPattern("stowage +hdfs +ozone +ceph")
                 .containsPattern("a second +1,234 / 56,000 +- +7 +-")
                 .contains("900 fdatasyncs", "note: hdfs is left out");
+    }
+
+    @Test
+    void shouldSetPrefetchingBesideThePeersAtOneExtentARequest() {
+        final DurableReport report = new DurableReport(
+                List.of(
+                        figures("stowage", 1, 20, 20.0),
+                        figures("hdfs-namenode", 1, 10, 40.0),
+                        figures("ozone-scm", 1, 100, 4.0),
+                        figures(DurableBenchmark.PREFETCHING, 1, 400, 1.0),
+                        figures("ozone-scm", 64, 150, null)),
+                900,
+                List.of(),
+                new DurableReport.Setup("backoff", 20, 3, 1, "ext4", 0),
+                Machine.now());
+
+        final String text = new HeadlineReport(
+                        List.of(HeadlineBenchmark.prefetching(report)),
+                        HeadlineBenchmark.ratios(report),
+                        900,
+                        List.of(),
+                        Machine.now())
+                .text();
+
+        assertThat(text)
+                .containsPattern("8 clients +400 +10 +100 +-")
+                .contains("hdfs-namenode: 40.0 (target 50: missed)", "ozone-scm: 4.0 (target 3: met)");
+    }
+
+    private static DurableReport.Figures figures(
+            final String system, final int extents, final double rate, final @Nullable Double ratio) {
+        return new DurableReport.Figures(system, true, new Demand(8, extents), rate, rate, rate, 1, ratio, 1, 1, 1);
     }
 
     @Test
@@ -39,12 +76,13 @@ class HeadlineTest {
                 new PrintStream(OutputStream.nullOutputStream()));
 
         assertThat(report.notes()).containsExactly("the peers are left out: no network");
-        assertThat(report.rows()).hasSize(3);
+        assertThat(report.rows()).hasSize(4);
         for (final Row row : report.rows().subList(0, 2)) {
             assertThat(row.figures()).containsOnlyKeys("stowage");
             assertThat(row.figures().get("stowage")).hasSize(2).allMatch(figure -> figure > 0);
         }
-        assertThat(report.rows().getLast().figures()).containsOnlyKeys("stowage", "hdfs", "ozone", "ceph");
+        assertThat(report.rows().getLast().figures().get("stowage")).hasSize(1).allMatch(figure -> figure > 0);
+        assertThat(report.rows().get(2).figures()).containsOnlyKeys("stowage", "hdfs", "ozone", "ceph");
         assertThat(directory).isEmptyDirectory();
     }
 }

@@ -32,11 +32,21 @@ class DurableBenchmarkTest {
         assertThat(report.figures())
                 .extracting(each -> each.system() + " " + each.demand().clients())
                 .containsExactly(
-                        "stowage 1", "hdfs-namenode 1", "ozone-scm 1", "stowage 8", "hdfs-namenode 8", "ozone-scm 8");
+                        "stowage 1",
+                        "hdfs-namenode 1",
+                        "ozone-scm 1",
+                        "stowage-prefetching 1",
+                        "stowage 8",
+                        "hdfs-namenode 8",
+                        "ozone-scm 8");
         final Figures alone = report.figures().getFirst();
         assertThat(alone.syncs()).as("a sync for each answer").isGreaterThanOrEqualTo(alone.extents());
-        final Figures ours = report.figures().get(3);
-        final Figures peer = report.figures().get(4);
+        final Figures keeper = report.figures().get(3);
+        assertThat(keeper.extents()).isGreaterThanOrEqualTo(3 * KeeperAllocator.STOCK);
+        assertThat(keeper.records()).as("refills in batches").isPositive().isLessThan(keeper.extents());
+        assertThat(report.figures().get(1).prefetchingOverThis()).isEqualTo(keeper.extentsPerSecond() / 6_400);
+        final Figures ours = report.figures().get(4);
+        final Figures peer = report.figures().get(5);
         assertThat(ours.extents()).isGreaterThanOrEqualTo(3 * 8 * 64).isGreaterThan(ours.records());
         assertThat(peer.extentsPerSecond()).isEqualTo(6_400);
         assertThat(peer.extents()).as("three rounds, without the warm-up").isEqualTo(3 * 3_200);
@@ -52,7 +62,9 @@ class DurableBenchmarkTest {
     void shouldNameAPeerThatEndsAndLeaveItOut() {
         final DurableReport report = run(ONE, new Demand(2, 1));
 
-        assertThat(report.figures()).extracting(Figures::system).containsExactly("stowage", "stowage");
+        assertThat(report.figures())
+                .extracting(Figures::system)
+                .containsExactly("stowage", "stowage-prefetching", "stowage", "stowage-prefetching");
         assertThat(report.notes())
                 .containsExactly(
                         "hdfs-namenode is left out: it ended with status 1: no such luck",
@@ -61,7 +73,8 @@ class DurableBenchmarkTest {
 
     @Test
     void shouldFailWhereOursRefuses() {
-        try (Allocator ours = new OwnAllocator(directory, new FleetShape(20), 1, IdleStrategyKind.BACKOFF)) {
+        try (DurableServer server = new DurableServer(directory, new FleetShape(20), 1, IdleStrategyKind.BACKOFF);
+                Allocator ours = new OwnAllocator(server, 1)) {
             assertThatThrownBy(() -> ours.take(new Demand(1, 1_000_000), 0))
                     .isInstanceOf(BenchException.class)
                     .hasMessageContaining("of 1000000 extents 0 were granted");

@@ -1,0 +1,63 @@
+package io.stowage.bench.latency;
+
+import io.stowage.bench.Bounds;
+import io.stowage.bench.cluster.ClusterOptions;
+import io.stowage.bench.cluster.MemberTimes;
+import io.stowage.bench.fleet.FleetShape;
+import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.journal.SyncLevel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Options of the latency benchmark.
+ *
+ * @param rate         allocations per second of each keeper.
+ * @param eventSeconds minimum time of the warm-up and of each event.
+ * @param isQuick      whether the members get timeouts that suit a busy machine, instead of their defaults.
+ * @param directory    for the members' files; null: a temporary one.
+ */
+public record LatencyOptions(
+        int rate,
+        int chunks,
+        int eventSeconds,
+        boolean isQuick,
+        @Nullable Path directory) {
+    private static final int MIN_RATE = 10;
+    private static final int MAX_RATE = 20_000;
+    private static final int MAX_EVENT_SECONDS = 60;
+    private static final MemberTimes PATIENT =
+            new MemberTimes(TimeUnit.SECONDS.toNanos(5), TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(60));
+
+    /** Checks the options. */
+    public LatencyOptions {
+        Bounds.require("rate", rate, MIN_RATE, MAX_RATE);
+        Bounds.require("event-seconds", eventSeconds, 1, MAX_EVENT_SECONDS);
+        new FleetShape(chunks).limits();
+    }
+
+    MemberTimes times() {
+        return isQuick ? PATIENT : MemberTimes.DEFAULT;
+    }
+
+    /** Three members that force each write to disk, with enough heap for the metrics of every chunk. */
+    ClusterOptions cluster() {
+        return new ClusterOptions(
+                3,
+                1,
+                1,
+                0,
+                1,
+                chunks,
+                SyncLevel.BATCH,
+                true,
+                IdleStrategyKind.BACKOFF,
+                0,
+                0,
+                chunks,
+                List.of("-Xmx1g"),
+                directory);
+    }
+}

@@ -1,0 +1,168 @@
+package io.stowage.bench.latency;
+
+import static io.stowage.bench.output.Numbers.format;
+
+import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Numbers;
+import io.stowage.bench.output.Report;
+import io.stowage.bench.output.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+
+/**
+ * Allocation latencies, from the time at which each was due.
+ *
+ * @param rate     allocations per second of each keeper.
+ * @param total    over all events.
+ * @param timeline the longest latencies of each quarter of a second.
+ */
+public record LatencyReport(
+        int rate,
+        int chunks,
+        long electionTimeoutMs,
+        Comparison total,
+        List<Event> events,
+        List<Peak> timeline,
+        double loadAverageAtTheEnd,
+        Machine machine)
+        implements Report {
+    static final double NS_PER_MS = 1e6;
+
+    private static final double NS_PER_SECOND = 1e9;
+    private static final long PEAK_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final String MS = "%,.3f";
+
+    /** Copies the lists. */
+    public LatencyReport {
+        events = List.copyOf(events);
+        timeline = List.copyOf(timeline);
+    }
+
+    /**
+     * The allocations of one thread that were due in a period.
+     *
+     * @param waited those that were not complete when the call returned: they needed a round trip.
+     */
+    public record Figures(
+            int allocations, int waited, long p50Ns, long p90Ns, long p99Ns, long p999Ns, long p9999Ns, long maxNs) {}
+
+    /**
+     * The three threads in one period.
+     *
+     * @param baseline of a thread that keeps the same schedule and does nothing.
+     */
+    public record Comparison(Figures prefetching, Figures roundTrip, Figures baseline) {}
+
+    /**
+     * The period from one event to the next.
+     *
+     * @param evidence  what showed that the event took place.
+     * @param elections leadership terms that began in the period.
+     */
+    public record Event(
+            String name, String evidence, long elections, double fromSecond, double toSecond, Comparison latency) {}
+
+    /** A point of the timeline. */
+    public record Peak(double second, long prefetchingNs, long roundTripNs, long baselineNs) {}
+
+    static LatencyReport of(
+            final LatencyOptions options,
+            final List<Events.Period> periods,
+            final Schedule prefetching,
+            final Schedule roundTrip,
+            final Schedule baseline,
+            final Machine machine) {
+        final BiFunction<Long, Long, Comparison> between = (fromNs, toNs) -> new Comparison(
+                prefetching.figures(fromNs, toNs), roundTrip.figures(fromNs, toNs), baseline.figures(fromNs, toNs));
+        final long startNs = periods.getFirst().fromNs();
+        final long endNs = periods.getLast().toNs();
+        final List<Peak> timeline = new ArrayList<>();
+        for (long fromNs = startNs; endNs - fromNs >= PEAK_NS; fromNs += PEAK_NS) {
+            final Comparison slice = between.apply(fromNs, fromNs + PEAK_NS);
+            timeline.add(new Peak(
+                    (fromNs - startNs) / NS_PER_SECOND,
+                    slice.prefetching().maxNs(),
+                    slice.roundTrip().maxNs(),
+                    slice.baseline().maxNs()));
+        }
+        return new LatencyReport(
+                options.rate(),
+                options.chunks(),
+                TimeUnit.NANOSECONDS.toMillis(options.times().electionTimeoutNs()),
+                between.apply(startNs, endNs),
+                periods.stream()
+                        .map(period -> new Event(
+                                period.name(),
+                                period.evidence(),
+                                period.elections(),
+                                (period.fromNs() - startNs) / NS_PER_SECOND,
+                                (period.toNs() - startNs) / NS_PER_SECOND,
+                                between.apply(period.fromNs(), period.toNs())))
+                        .toList(),
+                timeline,
+                Machine.now().loadAverage(),
+                machine);
+    }
+
+    @Override
+    public String text() {
+        final StringBuilder text = new StringBuilder(percentiles())
+                .append("\n\n")
+                .append(byEvent())
+                .append("\n\n");
+        events.stream()
+                .filter(event -> !event.evidence().isEmpty())
+                .forEach(event -> text.append(event.name() + ": " + event.evidence() + '\n'));
+        return text + "target, no allocation with prefetching waits for a round trip: "
+                + Numbers.verdict(total.prefetching().waited() == 0) + '\n'
+                + "Latency counts from when an allocation was due. The baseline keeps the schedule and does nothing.\n"
+                + format("%,d", rate) + " allocations a second by each keeper; three members, " + format("%,d", chunks)
+                + " chunks, election timeout " + electionTimeoutMs + " ms\n"
+                + machine.describe() + " at the start, " + format("%.2f", loadAverageAtTheEnd) + " at the end\n";
+    }
+
+    private String percentiles() {
+        return Table.of(List.of(
+                        Map.entry("with prefetching", total.prefetching()),
+                        Map.entry("without prefetching", total.roundTrip()),
+                        Map.entry("baseline", total.baseline())))
+                .column("latency, ms", Map.Entry::getKey)
+                .column("allocations", "%,d", row -> row.getValue().allocations())
+                .column("waited", "%,d", row -> row.getValue().waited())
+                .column("p50", MS, row -> row.getValue().p50Ns() / NS_PER_MS)
+                .column("p90", MS, row -> row.getValue().p90Ns() / NS_PER_MS)
+                .column("p99", MS, row -> row.getValue().p99Ns() / NS_PER_MS)
+                .column("p99.9", MS, row -> row.getValue().p999Ns() / NS_PER_MS)
+                .column("p99.99", MS, row -> row.getValue().p9999Ns() / NS_PER_MS)
+                .column("max", MS, row -> row.getValue().maxNs() / NS_PER_MS)
+                .text();
+    }
+
+    private String byEvent() {
+        return Table.of(events)
+                .column("event", Event::name)
+                .column("elections", Event::elections)
+                .column(
+                        "allocations",
+                        "%,d",
+                        event -> event.latency().prefetching().allocations())
+                .column(
+                        "with: waited",
+                        "%,d",
+                        event -> event.latency().prefetching().waited())
+                .column("max ms", MS, event -> event.latency().prefetching().maxNs() / NS_PER_MS)
+                .column(
+                        "without: waited",
+                        "%,d",
+                        event -> event.latency().roundTrip().waited())
+                .column("max ms", MS, event -> event.latency().roundTrip().maxNs() / NS_PER_MS)
+                .column(
+                        "baseline: max ms",
+                        MS,
+                        event -> event.latency().baseline().maxNs() / NS_PER_MS)
+                .text();
+    }
+}

@@ -1,0 +1,101 @@
+package io.stowage.bench.latency;
+
+import io.stowage.bench.BenchException;
+import io.stowage.bench.fleet.BenchFleet;
+import io.stowage.bench.fleet.Grants;
+import io.stowage.client.SessionContext;
+import io.stowage.client.keeper.ExtentKeeper;
+import io.stowage.client.keeper.ExtentKind;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.LongFunction;
+
+/** Runs a {@link Schedule} on its own thread. It sleeps between allocations, because spinning would take a core from the members. */
+final class LoadThread implements AutoCloseable {
+    /** A keeper's stock covers so many seconds of demand. */
+    private static final int STOCK_SECONDS = 20;
+
+    /** When the thread is behind its schedule. */
+    private static final int CALLS_PER_POLL = 64;
+
+    private static final long REPLY_POLL_NS = TimeUnit.MICROSECONDS.toNanos(50);
+    private static final long IDLE_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** So small that the pool does not fill up. */
+    private static final ExtentKind KIND = ExtentKind.replicas(BenchFleet.THICK, 1 << 20, Grants.REPLICAS);
+
+    private final CompletableFuture<Schedule> result = new CompletableFuture<>();
+    private volatile boolean isStopped;
+    private volatile boolean isRunning;
+    private volatile long completeUntilNs;
+
+    private LoadThread(final String name, final Function<LoadThread, Schedule> body) {
+        final CompletableFuture<Schedule> _ = result.completeAsync(
+                () -> body.apply(this),
+                task -> Thread.ofPlatform().daemon().name(name).start(task));
+    }
+
+    /** Allocates through a keeper, once that has connected. */
+    static LoadThread ofKeeper(
+            final SessionContext session, final WatchedTable table, final int rate, final boolean prefetches) {
+        final ExtentKeeper.Context context = new ExtentKeeper.Context(session, table, table)
+                .prefetch(prefetches ? STOCK_SECONDS * rate : 0, Long.MAX_VALUE);
+        return new LoadThread("bench-keeper-" + session.senderId(), thread -> {
+            try (ExtentKeeper keeper = ExtentKeeper.connect(context)) {
+                return thread.run(rate, number -> keeper.allocate(table.firstFreeId() + number, KIND), keeper::poll);
+            }
+        });
+    }
+
+    /** Does nothing when an allocation is due, and so shows the delays of timer, scheduler and garbage collector. */
+    static LoadThread ofBaseline(final int rate) {
+        return new LoadThread(
+                "bench-baseline", thread -> thread.run(rate, CompletableFuture::completedFuture, () -> 0));
+    }
+
+    private Schedule run(final int rate, final LongFunction<CompletableFuture<?>> allocator, final IntSupplier poll) {
+        final Schedule schedule = new Schedule(rate, System::nanoTime, allocator);
+        while (!isStopped) {
+            int work = 0;
+            while (work < CALLS_PER_POLL && schedule.poll() > 0) {
+                work++;
+            }
+            work += poll.getAsInt();
+            completeUntilNs = schedule.completeUntilNs();
+            isRunning = true;
+            if (work == 0) {
+                LockSupport.parkNanos(
+                        Math.min(schedule.untilNextNs(), schedule.isAnyOutstanding() ? REPLY_POLL_NS : IDLE_POLL_NS));
+            }
+        }
+        return schedule;
+    }
+
+    /** Whether all allocations that were due before a time have completed. */
+    boolean hasCompleted(final long timeNs) {
+        return isRunning && completeUntilNs - timeNs >= 0;
+    }
+
+    /** Fails if the thread has. */
+    void requireRunning() {
+        if (result.isCompletedExceptionally()) {
+            throw new BenchException("the load has stopped: " + result.exceptionNow(), result.exceptionNow());
+        }
+    }
+
+    /** Ends the thread, and returns what it has recorded. */
+    Schedule stop() {
+        close();
+        requireRunning();
+        return result.resultNow();
+    }
+
+    @Override
+    public void close() {
+        isStopped = true;
+        result.handle((_, _) -> true).join();
+    }
+}

@@ -1,0 +1,106 @@
+package io.stowage.bench.latency;
+
+import io.stowage.bench.fleet.BenchFleet;
+import io.stowage.bench.fleet.Coding;
+import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.fleet.Grants;
+import io.stowage.bench.load.MemoryTable;
+import io.stowage.client.keeper.Chunk;
+import io.stowage.client.keeper.Copy;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentKind;
+import io.stowage.client.keeper.Segment;
+import io.stowage.client.keeper.StoredSegment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * A keeper's table, whose counts other threads may read. It starts with extents that overfill one chunk of each rack, which gives
+ * balance and the rebuild their work.
+ */
+final class WatchedTable extends MemoryTable {
+    /** About a tenth of the smallest chunk. */
+    private static final int SEGMENTS_PER_CHUNK = 400;
+
+    private static final ExtentKind KIND = ExtentKind.replicas(BenchFleet.THICK, Coding.EXTENT_BYTES, Grants.REPLICAS);
+
+    /** No data is copied: a copy only takes this time. */
+    private static final Executor COPY_TIME =
+            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
+
+    private final int watchedChunk;
+    private final String watchedAddress;
+    private final int firstFreeId;
+    private final AtomicLong onWatchedChunk = new AtomicLong();
+    private final AtomicLong copied = new AtomicLong();
+    private final AtomicLong unlisted = new AtomicLong();
+
+    /** The chunks are those of the shape, in its order. The first one is watched. */
+    WatchedTable(final FleetShape shape, final int[] chunks) {
+        watchedChunk = chunks[0];
+        unlisted.set(chunks.length);
+        watchedAddress = shape.ip(0);
+        firstFreeId = FleetShape.ZONES * shape.racksPerZone() * SEGMENTS_PER_CHUNK / Grants.REPLICAS;
+        final SplittableRandom random = new SplittableRandom(firstFreeId);
+        for (int id = 0; id < firstFreeId; id++) {
+            final List<Segment> segments = new ArrayList<>();
+            for (int i = 0; i < Grants.REPLICAS; i++) {
+                final int rack = random.nextInt(shape.racksPerZone());
+                segments.add(new Segment(chunks[rack * FleetShape.ZONES + (id + i) % FleetShape.ZONES], false));
+            }
+            save(new Extent(id, KIND, 0, segments));
+        }
+    }
+
+    @Override
+    public void save(final Extent extent) {
+        final Extent before = extent(extent.id());
+        super.save(extent);
+        onWatchedChunk.addAndGet(countWatched(extent) - (before == null ? 0 : countWatched(before)));
+        if (before != null && !extent.segments().stream().allMatch(each -> before.indexOf(each.chunk()) >= 0)) {
+            copied.incrementAndGet();
+        }
+    }
+
+    private int countWatched(final Extent extent) {
+        return extent.indexOf(watchedChunk) >= 0 ? 1 : 0;
+    }
+
+    @Override
+    public CompletableFuture<Long> copy(final Copy copy) {
+        return CompletableFuture.supplyAsync(() -> 0L, COPY_TIME);
+    }
+
+    @Override
+    public CompletableFuture<List<StoredSegment>> list(final Chunk chunk) {
+        unlisted.decrementAndGet();
+        return super.list(chunk);
+    }
+
+    /** A keeper begins by listing every disk. */
+    boolean hasKeeperStarted() {
+        return unlisted.get() <= 0;
+    }
+
+    long firstFreeId() {
+        return firstFreeId;
+    }
+
+    String watchedAddress() {
+        return watchedAddress;
+    }
+
+    long segmentsOnWatchedChunk() {
+        return onWatchedChunk.get();
+    }
+
+    /** Segments that have been saved on another chunk. */
+    long copiedSegments() {
+        return copied.get();
+    }
+}

@@ -1,0 +1,125 @@
+package io.stowage.bench.load;
+
+import io.aeron.Aeron;
+import io.stowage.bench.BenchException;
+import io.stowage.bench.fleet.BenchFleet;
+import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.fleet.Frames;
+import io.stowage.client.StowageClient;
+import io.stowage.client.keeper.ExtentKeeper;
+import io.stowage.codecs.Role;
+import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.ServerCounter;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.agrona.CloseHelper;
+import org.agrona.collections.MutableLong;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.status.CountersReader;
+
+/** A server that forces its journal, with a half-full fleet. Stowage's entrants in the {@link DurableBenchmark} share it. */
+final class DurableServer implements AutoCloseable {
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final IdleStrategyKind idleKind;
+    private final LoadedServer server;
+    private final Aeron aeron;
+    private int lastEm = BenchFleet.FILLING_EM;
+
+    DurableServer(final Path directory, final FleetShape shape, final int clientCount, final IdleStrategyKind kind) {
+        idleKind = kind;
+        server = LoadedServer.durable(directory, shape.limitsOfActive(clientCount), kind);
+        opened.push(server);
+        try {
+            aeron = server.connectAeron();
+            opened.push(aeron);
+            server.build(aeron, shape);
+        } catch (final RuntimeException e) {
+            CloseHelper.quietCloseAll(opened);
+            throw e;
+        }
+    }
+
+    /** Connects a new extent manager that sends its own requests. It is closed with the server. */
+    WaitingClient connectClient() {
+        final int em = ++lastEm;
+        server.addExtentManager(aeron, em);
+        final StowageClient session = StowageClient.connect(server.session(aeron, Role.EXTENT_MANAGER, em));
+        opened.push(session);
+        return new WaitingClient(session, new Frames(server.clusterId(), Role.EXTENT_MANAGER, em), em);
+    }
+
+    /** Connects a new keeper with an empty table and its own Aeron client. It is closed with the server. */
+    ExtentKeeper connectKeeper(final int prefetchedExtents) {
+        final Aeron own = server.connectAeron();
+        opened.push(own);
+        final MemoryTable table = new MemoryTable();
+        final ExtentKeeper keeper = ExtentKeeper.connect(
+                new ExtentKeeper.Context(server.session(own, Role.EXTENT_MANAGER, ++lastEm), table, table)
+                        .prefetch(prefetchedExtents, Long.MAX_VALUE));
+        opened.push(keeper);
+        return keeper;
+    }
+
+    /**
+     * Times a turn, and counts the journal's records and syncs during it.
+     *
+     * @param work returns the number of extents that it placed.
+     */
+    Turn measure(final LongSupplier work, final Predicate<Turn> isDurable) {
+        final long commandsBefore = count(ServerCounter.COMMANDS);
+        final long batchesBefore = count(ServerCounter.BATCHES);
+        final long startNs = System.nanoTime();
+        final long extents = work.getAsLong();
+        final long endNs = System.nanoTime();
+        // The server writes its counters once a millisecond, so they may still lack the last requests.
+        final IdleStrategy idle = newIdleStrategy();
+        Turn turn;
+        do {
+            idle.idle();
+            turn = new Turn(
+                    extents,
+                    endNs - startNs,
+                    count(ServerCounter.COMMANDS) - commandsBefore,
+                    count(ServerCounter.BATCHES) - batchesBefore);
+        } while (!isDurable.test(turn) && System.nanoTime() - endNs < PATIENCE_NS);
+        return turn;
+    }
+
+    /**
+     * Fails if the server has stopped, or the turn is long overdue.
+     *
+     * @param overNs time since the turn should have ended; negative before.
+     */
+    void requireInTime(final long overNs) {
+        server.requireRunning();
+        if (overNs > PATIENCE_NS) {
+            throw new BenchException("requests were not answered within a minute; look for errors of the server above");
+        }
+    }
+
+    IdleStrategy newIdleStrategy() {
+        return idleKind.create();
+    }
+
+    private long count(final ServerCounter counter) {
+        final CountersReader counters = aeron.countersReader();
+        final MutableLong value = new MutableLong();
+        counters.forEach((id, typeId, _, _) -> {
+            if (typeId == counter.typeId()) {
+                value.set(counters.getCounterValue(id));
+            }
+        });
+        return value.get();
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(opened);
+    }
+}
