@@ -1,5 +1,7 @@
 package io.stowage.tools.released;
 
+import tools.jackson.databind.JsonNode;
+import java.util.concurrent.locks.LockSupport;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.faults.FreePorts;
 import io.stowage.tools.Cli;
@@ -17,6 +19,7 @@ import org.agrona.CloseHelper;
 final class Servers implements AutoCloseable {
     private static final int MEMBERS = 3;
     private static final int PORTS_APART = 10;
+    private static final long MORE_THAN_A_TICK_MS = 1_900;
 
     private final List<Path> directories;
     private final List<ServerProcess> processes = new ArrayList<>();
@@ -63,14 +66,22 @@ final class Servers implements AutoCloseable {
         return Answers.of(questions, run(questions));
     }
 
-    /** Members raise the level once all have agreed, which may be long after they answer. */
+    /** Members raise the level once all have agreed, which may be long after they answer. The modes follow at the next tick. */
     private void awaitNewestLevel() {
+        final long raisedMs = awaitStatus("level", RulesLevel.NEWEST).get("time").longValue();
+        awaitStatus("time", raisedMs + MORE_THAN_A_TICK_MS);
+    }
+
+    private JsonNode awaitStatus(final String field, final long least) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.LIMIT_SECONDS);
-        while (Cli.parse(run("{\"command\":\"status\"}\n")).get("level").intValue() < RulesLevel.NEWEST) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError("the level of the rules has not risen");
+        while (System.nanoTime() - deadlineNs < 0) {
+            final JsonNode status = Cli.parse(run("{\"command\":\"status\"}\n"));
+            if (status.get(field).longValue() >= least) {
+                return status;
             }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
         }
+        throw new AssertionError("the " + field + " has not reached " + least);
     }
 
     /** Runs a scenario; returns when all its commands are acknowledged. */
