@@ -1,7 +1,5 @@
 package io.stowage.tools.released;
 
-import tools.jackson.databind.JsonNode;
-import java.util.concurrent.locks.LockSupport;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.faults.FreePorts;
 import io.stowage.tools.Cli;
@@ -11,9 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
+import tools.jackson.databind.JsonNode;
 
 /** The program of now on the data directories of a recording: a server that stands alone, or all members of a cluster. */
 final class Servers implements AutoCloseable {
@@ -68,7 +68,8 @@ final class Servers implements AutoCloseable {
 
     /** Members raise the level once all have agreed, which may be long after they answer. The modes follow at the next tick. */
     private void awaitNewestLevel() {
-        final long raisedMs = awaitStatus("level", RulesLevel.NEWEST).get("time").longValue();
+        final long raisedMs =
+                awaitStatus("level", RulesLevel.NEWEST).get("time").longValue();
         awaitStatus("time", raisedMs + MORE_THAN_A_TICK_MS);
     }
 
