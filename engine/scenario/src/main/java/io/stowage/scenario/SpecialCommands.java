@@ -118,15 +118,22 @@ final class SpecialCommands {
     }
 
     private static long checksumOf(final Fields row) {
+        final int chunk = row.uint32(CHUNK);
+        final int spaceClass = SpaceClasses.of(
+                row.oneOf("tier", Tier.class),
+                row.oneOf("provision", Provision.class),
+                row.has("priority") ? row.oneOf("priority", Priority.class) : Priority.NORMAL);
         return ReportChecksum.ofRow(
-                row.uint32(CHUNK),
-                SpaceClasses.of(
-                        row.oneOf("tier", Tier.class),
-                        row.oneOf("provision", Provision.class),
-                        row.has("priority") ? row.oneOf("priority", Priority.class) : Priority.NORMAL),
-                Integer.toUnsignedLong(row.uint32("segments", 0)),
-                row.size("bytes", 0),
-                Integer.toUnsignedLong(row.uint32("rxSegments", 0)),
-                row.size("rxBytes", 0));
+                        chunk,
+                        spaceClass,
+                        Integer.toUnsignedLong(row.uint32("segments", 0)),
+                        row.size("bytes", 0),
+                        Integer.toUnsignedLong(row.uint32("rxSegments", 0)),
+                        row.size("rxBytes", 0))
+                + ReportChecksum.ofPrefetched(
+                        chunk,
+                        spaceClass,
+                        Integer.toUnsignedLong(row.uint32("prefetchedSegments", 0)),
+                        row.size("prefetchedBytes", 0));
     }
 }
