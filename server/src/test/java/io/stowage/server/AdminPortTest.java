@@ -208,7 +208,9 @@ class AdminPortTest {
                 .map(line -> List.of(line.split("[{ ]", 2)))
                 .forEach(line -> values.merge(
                         line.getFirst(),
-                        Double.valueOf(line.getLast().substring(line.getLast().lastIndexOf(' ') + 1)),
+                        Double.valueOf(line.getLast()
+                                .substring(line.getLast().lastIndexOf(' ') + 1)
+                                .replace("Inf", "Infinity")),
                         Double::sum));
         return values;
     }

@@ -262,7 +262,10 @@ class PlanTest {
         try (Sandbox sandbox = Plan.ofDirectory(scratch, PointInLog.END, Map.of(), silent);
                 Sandbox copy = StateCopy.ofServer(sandbox.queries())) {
             assertThat(sandbox.local().engine().level()).isEqualTo(RulesLevel.NEWEST);
-            assertThat(sandbox.notes()).singleElement().asString().contains("level 1");
+            assertThat(sandbox.notes()).first().asString().contains("level 1");
+            assertThat(sandbox.notes().stream().skip(1))
+                    .hasSize(3)
+                    .allMatch(note -> note.contains("ignores the licence"));
             assertThat(String.join("\n", copy.notes()))
                     .contains("Thin and reserved")
                     .doesNotContain("and the copy");

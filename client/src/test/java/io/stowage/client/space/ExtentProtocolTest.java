@@ -368,7 +368,7 @@ class ExtentProtocolTest {
 
         // then
         assertThat(report.rows()).hasSize(1000);
-        assertThat(report.messages()).as("34 rows of 39 bytes fit a frame").isEqualTo(30);
+        assertThat(report.messages()).as("26 rows of 51 bytes fit a frame").isEqualTo(39);
         assertThat(report.rows().get(new LedgerModel.Key(77, 77 % 8)))
                 .isEqualTo(new LedgerModel.Sums(77, 77 * MIB, 0, 0));
     }

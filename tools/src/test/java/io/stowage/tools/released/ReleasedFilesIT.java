@@ -26,6 +26,15 @@ class ReleasedFilesIT {
 
     private static final String CHUNKS = "{\"command\":\"chunks\"}";
 
+    /** Defaults that version 0.4 changed for faster failover. The recorded files do not set these keys. */
+    private static final Map<String, String> NEW_DEFAULTS = Map.of(
+            "cluster.election-timeout",
+            "1s",
+            "cluster.heartbeat-interval",
+            "100ms",
+            "cluster.candidate-timeout",
+            "100ms");
+
     @TempDir
     private Path scratch;
 
@@ -41,7 +50,9 @@ class ReleasedFilesIT {
         final JsonNode now = Cli.run("config", "show", "--effective", "--json", "--dir", scratch.toString())
                 .json();
 
-        assertThat(byKey(now)).containsAllEntriesOf(byKey(recording.settings()));
+        final Map<String, String> expected = byKey(recording.settings());
+        expected.putAll(NEW_DEFAULTS);
+        assertThat(byKey(now)).containsAllEntriesOf(expected);
     }
 
     @ParameterizedTest(name = "{0}")
