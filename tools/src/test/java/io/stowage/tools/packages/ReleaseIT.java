@@ -139,9 +139,13 @@ class ReleaseIT {
     /** Stowage can come only from the release: the user's local Maven repository is read for the other libraries, and not written. */
     private static Path buildConsumer() throws Exception {
         final Path project = scratch.resolve("consumer");
-        final String source = "src/main/java/io/stowage/examples/FirstProgram.java";
-        Files.createDirectories(project.resolve(source).getParent());
-        Files.copy(ROOT.resolve("examples").resolve(source), project.resolve(source));
+        final Path sources = Path.of("src/main/java/io/stowage/examples");
+        Files.createDirectories(project.resolve(sources));
+        for (final String file : List.of("FirstProgram.java", "MemoryStore.java")) {
+            Files.copy(
+                    ROOT.resolve("examples").resolve(sources).resolve(file),
+                    project.resolve(sources).resolve(file));
+        }
         Files.copy(Path.of("src/test/resources/consumer/pom.xml"), project.resolve("pom.xml"));
         Command.run(
                 ROOT + "/mvnw",
