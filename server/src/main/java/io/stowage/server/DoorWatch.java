@@ -100,7 +100,7 @@ public final class DoorWatch implements AutoCloseable {
         return !lines.isEmpty();
     }
 
-    /** Adds what is wrong at the doors of a standalone server now. By the engine's thread, when an operator asks. */
+    /** Adds the current problems of a standalone server's listeners. Called on the engine's thread for an operator's query. */
     public void tell(final Troubles troubles) {
         tell(troubles, 0);
     }

@@ -91,8 +91,8 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Performs pending work, which includes calls to the {@link ExtentTable} and the {@link Disks}. The work of one call
-     * does not grow with the table, so call it again at once if it has done any.
+     * Performs pending work, which includes calls to the {@link ExtentTable} and the {@link Disks}. Each call scans only
+     * a slice of the table, so call it again at once if it has done any work.
      *
      * @return the amount of work done; 0 if idle.
      */

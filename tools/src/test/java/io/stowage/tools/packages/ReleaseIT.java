@@ -98,8 +98,8 @@ class ReleaseIT {
     @Test
     void shouldRunTheFirstProgramFromAnotherProjectAgainstThePackagedServer() throws Exception {
         final Path libraries = buildConsumer();
-        Command.run("dpkg-deb", "--extract", debianPackage.toString(), scratch + "/root");
-        final String launcher = scratch + "/root/usr/share/stowage/bin/stowage";
+        Command.run("dpkg-deb", "--extract", debianPackage.toString(), scratch + "/unpacked");
+        final String launcher = scratch + "/unpacked/usr/share/stowage/bin/stowage";
         final String directory = scratch + "/data";
         final int port = FreePorts.inARow(2);
         assertThat(Command.run(launcher, "--version"))
