@@ -56,31 +56,31 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
     <aeron.version>1.51.0</aeron.version>
-    <agrona.version>2.6.0</agrona.version>
-    <ascii-table.version>1.12.1</ascii-table.version>
-    <archunit.version>1.5.0</archunit.version>
+    <agrona.version>2.6.1</agrona.version>
+    <ascii-table.version>1.13.0</ascii-table.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <axe-core.version>4.10.1</axe-core.version>
+    <axe-core.version>4.11.1</axe-core.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
-    <error-prone.version>2.52.0</error-prone.version>
-    <bouncycastle.version>1.85</bouncycastle.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>3.2.4</jackson.version>
-    <jacoco.version>0.8.15</jacoco.version>
+    <jackson.version>3.3.1</jackson.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <japicmp.version>0.27.0</japicmp.version>
     <jmh.version>1.37</jmh.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <lit-html.version>3.3.1</lit-html.version>
-    <logback.version>1.6.6</logback.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <netty.version>4.2.21.Final</netty.version>
-    <oshi.version>7.5.0</oshi.version>
+    <lit-html.version>3.3.2</lit-html.version>
+    <logback.version>1.6.10</logback.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <oshi.version>7.8.1</oshi.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <prometheus.version>1.10.0</prometheus.version>
     <picocli.version>4.7.7</picocli.version>
-    <pitest.version>1.30.0</pitest.version>
+    <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <sbe.version>1.38.1</sbe.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -88,7 +88,7 @@
     <vectorgraphics2d.version>0.13</vectorgraphics2d.version>
     <xchart.version>4.0.3</xchart.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
-    <zero-allocation-hashing.version>2026.0</zero-allocation-hashing.version>
+    <zero-allocation-hashing.version>2026.1</zero-allocation-hashing.version>
 
     <!-- What Agrona, Aeron and Chronicle Queue need of a JDK 25; the launcher passes the same list. -->
     <stowage.jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/java.util.zip=ALL-UNNAMED --add-exports=java.base/jdk.internal.misc=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true</stowage.jvm.flags>
@@ -456,7 +456,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>@{argLine} ${stowage.jvm.flags} ${tests.flags} -Dtests.long=${tests.long}</argLine>
             <forkCount>${tests.forks}</forkCount>
@@ -480,12 +480,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
-          <version>2.7.1</version>
+          <version>2.9.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -544,7 +544,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <!-- It also removes unused imports. -->
@@ -569,7 +569,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>@{argLine} ${stowage.jvm.flags} ${tests.flags} -Dtests.long=${tests.long} -Dagrona.strict.alignment.checks=true</argLine>
           <forkCount>${tests.forks}</forkCount>

@@ -15,7 +15,7 @@
   <description>The placement policies and services of other systems, run by the benchmark as a child process. In no build but with the profile peers, never part of a distribution.</description>
 
   <properties>
-    <bouncycastle.version>1.85</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <commons-cli.version>1.9.0</commons-cli.version>
     <commons-codec.version>1.22.0</commons-codec.version>
     <commons-collections4.version>4.5.0</commons-collections4.version>

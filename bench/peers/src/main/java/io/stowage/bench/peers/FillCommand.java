@@ -34,8 +34,7 @@ final class FillCommand implements Callable<Integer> {
     @Option(
             names = "--refresh-every",
             defaultValue = "1",
-            description =
-                    "Refresh the policy's usage data after this many decisions (default: ${DEFAULT-VALUE}).")
+            description = "Refresh the policy's usage data after this many decisions (default: ${DEFAULT-VALUE}).")
     private int refreshEvery;
 
     @Option(

@@ -15,10 +15,7 @@ final class Input {
     @Option(names = "--peer", required = true, description = "Policy to measure, as printed by 'list'.")
     private String peer = "";
 
-    @Option(
-            names = "--seed",
-            defaultValue = "1",
-            description = "Random seed (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--seed", defaultValue = "1", description = "Random seed (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     Input() {}
