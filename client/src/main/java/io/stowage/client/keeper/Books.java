@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
-import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +26,10 @@ final class Books {
      * For each space version that no report covers yet, the extents that got a segment under it. An extent counts under its newest: dropping an older segment
      * under that counts later, never too early.
      */
-    private final NavigableMap<Long, LongHashSet> unreported = new TreeMap<>();
+    private final NavigableMap<Long, IdSet> unreported = new TreeMap<>();
+
+    private @Nullable IdSet lastNoted;
+    private long lastNotedVersion;
 
     private final ExtentIndex extentIndex = new ExtentIndex();
     private final ExtentsByChunk byChunk = new ExtentsByChunk();
@@ -165,11 +167,11 @@ final class Books {
         count(extent, -1);
         extentIndex.remove(extent.id());
         extent.segments().forEach(segment -> drop(protocol, extent, segment));
-        unreported.values().forEach(ids -> ids.remove(extent.id()));
     }
 
     void onReported(final long version) {
         unreported.headMap(version).clear();
+        lastNoted = null;
     }
 
     private void change(final Extent before, final Extent after) throws IOException {
@@ -184,12 +186,15 @@ final class Books {
     }
 
     private void noteVersion(final long id, final long version) {
-        unreported.computeIfAbsent(version, _ -> new LongHashSet()).add(id);
+        if (lastNoted == null || version != lastNotedVersion) {
+            lastNoted = unreported.computeIfAbsent(version, _ -> new IdSet());
+            lastNotedVersion = version;
+        }
+        lastNoted.add(id);
     }
 
     private long version(final long id) {
-        for (final Map.Entry<Long, LongHashSet> each :
-                unreported.descendingMap().entrySet()) {
+        for (final Map.Entry<Long, IdSet> each : unreported.descendingMap().entrySet()) {
             if (each.getValue().contains(id)) {
                 return each.getKey();
             }

@@ -32,9 +32,14 @@ final class ChunkMap implements ChunkListing.Listener {
     private final Set<Integer> changed = new LinkedHashSet<>();
 
     /** By chunk, a bit for each tier in which it has capacity; none while a stop check covers its node. */
-    private final Int2IntHashMap openTiers = new Int2IntHashMap(-1);
+    private final Int2IntHashMap tiers = new Int2IntHashMap(-1);
 
-    private Runnable updateListener = () -> {};
+    /** Those bits of each chunk that takes new segments. */
+    private final Int2IntCounterMap openTiers = new Int2IntCounterMap(0);
+
+    private boolean isAnyClosed;
+
+    private Runnable closeListener = () -> {};
     private @Nullable ChunkListing listing;
     private LeaseHintListener leaseHints = (_, _) -> {};
     private boolean isKnown;
@@ -58,14 +63,14 @@ final class ChunkMap implements ChunkListing.Listener {
                         && chunk.isolation() == Isolation.NONE);
     }
 
-    /** Sets what runs after each listing and each change of a state, before the protocol acts on them. */
+    /** Sets what runs after a listing or event by which a chunk is no longer {@link #isOpen open}, before the protocol acts on that. */
     void listen(final Runnable listener) {
-        updateListener = listener;
+        closeListener = listener;
     }
 
     /** Whether a chunk takes new segments, and is not about to stop. */
     boolean isOpen(final int id, final Tier tier) {
-        return chunks.containsKey(id) && mayOwnLeases(id) && (openTiers.get(id) & (1 << tier.value())) != 0;
+        return (openTiers.get(id) & (1 << tier.value())) != 0;
     }
 
     @Nullable
@@ -162,9 +167,9 @@ final class ChunkMap implements ChunkListing.Listener {
         final String ip = IpAddresses.format(row.ip().high(), row.ip().low());
         count(locations.put(id, new Location((int) row.node(), zone(row), (int) row.pool())), -1);
         count(locations.get(id), 1);
-        final int tiers = (row.capacityBytes() > 0 ? 1 << Tier.CAPACITY.value() : 0)
+        final int withCapacity = (row.capacityBytes() > 0 ? 1 << Tier.CAPACITY.value() : 0)
                 | (row.performanceBytes() > 0 ? 1 << Tier.PERFORMANCE.value() : 0);
-        openTiers.put(id, row.stopping() == 0 ? tiers : 0);
+        tiers.put(id, row.stopping() == 0 ? withCapacity : 0);
         put(new Chunk(id, ip, row.port(), row.health(), row.adminState(), row.isolation()));
         if (incarnations.put(id, row.incarnation()) != row.incarnation()) {
             changed.add(id);
@@ -178,12 +183,13 @@ final class ChunkMap implements ChunkListing.Listener {
                 chunks.remove(chunk.id());
                 count(locations.remove(chunk.id()), -1);
                 incarnations.remove(chunk.id());
-                openTiers.remove(chunk.id());
+                tiers.remove(chunk.id());
+                open(chunk.id(), 0);
                 changed.add(chunk.id());
             }
         }
         isKnown = true;
-        updateListener.run();
+        reportClosed();
     }
 
     @Override
@@ -193,7 +199,7 @@ final class ChunkMap implements ChunkListing.Listener {
             onTopology();
         } else {
             put(new Chunk(known.id(), known.ip(), known.port(), event.health(), event.adminState(), event.isolation()));
-            updateListener.run();
+            reportClosed();
         }
     }
 
@@ -213,8 +219,21 @@ final class ChunkMap implements ChunkListing.Listener {
         if (!chunk.equals(chunks.put(chunk.id(), chunk))) {
             changed.add(chunk.id());
         }
+        open(chunk.id(), mayOwnLeases(chunk.id()) ? tiers.get(chunk.id()) : 0);
         if (couldOwn != mayOwnLeases(chunk.id())) {
             leaseHints.onLeaseHint(chunk.id(), !couldOwn);
+        }
+    }
+
+    private void open(final int id, final int bits) {
+        isAnyClosed |= (openTiers.get(id) & ~bits) != 0;
+        openTiers.addAndGet(id, bits - openTiers.get(id));
+    }
+
+    private void reportClosed() {
+        if (isAnyClosed) {
+            isAnyClosed = false;
+            closeListener.run();
         }
     }
 }

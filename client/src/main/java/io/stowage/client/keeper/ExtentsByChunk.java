@@ -12,33 +12,47 @@ final class ExtentsByChunk {
     /** The most ids that one step of a walk returns. */
     static final int PAGE = 256;
 
+    private static final int PENDING = 8_192;
     private static final long[] NO_IDS = {};
 
     /** Never empty while it is in a list. */
     private static final class Page {
-        private long[] ids = new long[4];
+        private long[] ids;
         private int size;
 
         /** The same as the last of the ids, without their cache miss. */
         private long last;
 
+        Page(final long[] ids) {
+            this.ids = ids;
+        }
+
         int search(final long id) {
             return id > last ? ~size : Arrays.binarySearch(ids, 0, size, id);
         }
 
+        void append(final long id) {
+            growIfFull();
+            ids[size++] = id;
+            last = id;
+        }
+
         Page insert(final int at, final long id) {
-            if (size == ids.length) {
-                ids = Arrays.copyOf(ids, Math.min(PAGE, 2 * size));
-            }
+            growIfFull();
             System.arraycopy(ids, at, ids, at + 1, size++ - at);
             ids[at] = id;
             last = at == size - 1 ? id : last;
             return this;
         }
 
+        private void growIfFull() {
+            if (size == ids.length) {
+                ids = Arrays.copyOf(ids, Math.min(PAGE, 2 * size));
+            }
+        }
+
         Page splitOffUpperHalf() {
-            final Page upper = new Page();
-            upper.ids = Arrays.copyOfRange(ids, size / 2, size);
+            final Page upper = new Page(Arrays.copyOfRange(ids, size / 2, size));
             upper.size = upper.ids.length;
             upper.last = last;
             size /= 2;
@@ -65,7 +79,7 @@ final class ExtentsByChunk {
 
         @Override
         public long[] next() {
-            final List<Page> pages = byChunk.getOrDefault(chunk, List.of());
+            final List<Page> pages = pagesOf(chunk);
             if (isDone || pages.isEmpty() || pages.getLast().last < fromId) {
                 isDone = true;
                 return NO_IDS;
@@ -84,12 +98,37 @@ final class ExtentsByChunk {
     /** The last page of a chunk, if known. Most extents are appended, and the way through the list costs several cache misses. */
     private final Int2ObjectHashMap<Page> tails = new Int2ObjectHashMap<>();
 
+    /** Additions that are not in the pages yet. Each misses the cache; in a batch, these misses overlap. */
+    private final int[] pendingChunks = new int[PENDING];
+
+    private final long[] pendingIds = new long[PENDING];
+    private int pending;
     private long turns;
 
     void add(final int chunk, final long id) {
+        if (pending == PENDING) {
+            flush();
+        }
+        pendingChunks[pending] = chunk;
+        pendingIds[pending++] = id;
+    }
+
+    private void flush() {
+        for (int i = 0; i < pending; i++) {
+            addNow(pendingChunks[i], pendingIds[i]);
+        }
+        pending = 0;
+    }
+
+    private List<Page> pagesOf(final int chunk) {
+        flush();
+        return byChunk.getOrDefault(chunk, List.of());
+    }
+
+    private void addNow(final int chunk, final long id) {
         final Page tail = tails.get(chunk);
         if (tail != null && tail.size < PAGE && id > tail.last) {
-            tail.insert(tail.size, id);
+            tail.append(id);
         } else {
             final List<Page> pages = byChunk.computeIfAbsent(chunk, _ -> new ArrayList<>());
             add(pages, id);
@@ -99,7 +138,8 @@ final class ExtentsByChunk {
 
     private static void add(final List<Page> pages, final long id) {
         if (pages.isEmpty() || (pages.getLast().size == PAGE && id > pages.getLast().last)) {
-            pages.add(new Page().insert(0, id));
+            // A chunk that has filled a page is likely to fill the next.
+            pages.add(new Page(new long[pages.isEmpty() ? 4 : PAGE]).insert(0, id));
             return;
         }
         final int index = pageOf(pages, id);
@@ -114,8 +154,8 @@ final class ExtentsByChunk {
     }
 
     void remove(final int chunk, final long id) {
-        final List<Page> pages = byChunk.get(chunk);
-        if (pages == null) {
+        final List<Page> pages = pagesOf(chunk);
+        if (pages.isEmpty()) {
             return;
         }
         final int index = pageOf(pages, id);
@@ -144,7 +184,7 @@ final class ExtentsByChunk {
     /** Like {@link #walk}, but each call begins at another page, so that extents which cannot move do not keep the others from being tried. It may
      * return an extent twice. */
     Iterator<long[]> walkAround(final int chunk) {
-        final List<Page> pages = byChunk.getOrDefault(chunk, List.of());
+        final List<Page> pages = pagesOf(chunk);
         final Walk rest = new Walk(chunk);
         final int start = Math.floorMod(Hashing.hash(++turns), Math.max(1, pages.size()));
         if (start == 0) {

@@ -7,8 +7,10 @@ import io.stowage.client.space.ReserveRequest;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Tier;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +54,9 @@ final class Prefetcher {
 
     /** Placements of the last refills that cannot be used. The ledger has them only after their reply. */
     private final List<Runnable> rejected = new ArrayList<>();
+
+    /** Consecutive allocations are mostly of one kind, and comparing a key costs less than hashing it. */
+    private @Nullable Stock lastFound;
 
     private boolean isConnected;
     private boolean isPlanDue;
@@ -110,11 +115,11 @@ final class Prefetcher {
      */
     @Nullable
     Extent take(final long id, final ExtentKind kind, final ExtentPolicy policy) throws IOException {
-        final Stock stock = stocks.get(Stock.Key.of(kind, policy));
+        final Stock stock = find(Stock.Key.of(kind, policy));
         if (stock == null || stock.placements.isEmpty()) {
             return null;
         }
-        final Extent extent = new Extent(id, kind, 0, stock.placements.getFirst());
+        final Extent extent = new Extent(id, kind, 0, stock.placements.first());
         books.addPrefetched(extent);
         stock.placements.removeFirst();
         isPlanDue |= stock.missing() > 0;
@@ -142,7 +147,7 @@ final class Prefetcher {
 
     private void onDemand(final ExtentKind kind, final ExtentPolicy policy, final int extents, final long timeNs) {
         final Stock.Key key = Stock.Key.of(kind, policy);
-        Stock stock = stocks.get(key);
+        Stock stock = find(key);
         if (stock == null && isEnabled() && stocks.size() < MAX_STOCKS) {
             stock = new Stock(key, timeNs);
             stocks.put(key, stock);
@@ -150,6 +155,13 @@ final class Prefetcher {
         if (stock != null) {
             stock.onDemand(extents, timeNs);
         }
+    }
+
+    private @Nullable Stock find(final Stock.Key key) {
+        if (lastFound == null || !lastFound.key.equals(key)) {
+            lastFound = stocks.get(key);
+        }
+        return lastFound;
     }
 
     // Refills
@@ -171,6 +183,7 @@ final class Prefetcher {
         targets.update(protocol, stocks.values(), nowNs);
         stocks.values().forEach(stock -> release(stock, stock.surplus()));
         stocks.values().removeIf(stock -> stock.wanted(nowNs) == 0 && stock.requested == 0);
+        lastFound = null;
         requestReport();
         return refill(protocol);
     }
@@ -255,19 +268,21 @@ final class Prefetcher {
             stock.refillFromNs = nowNs + AFTER_FAILURE_NS;
         }
         final ReserveForAllocationReplyDecoder.ItemsDecoder.ChunksDecoder granted = item.chunks();
-        final Segment[] segments = new Segment[stock.key.kind().segments()];
+        final int[] placement = new int[stock.key.kind().segments()];
         long usable = 0;
         for (long extent = 0; extent < extents; extent++) {
-            for (int i = 0; i < segments.length; i++) {
-                segments[i] = new Segment((int) granted.next().chunk(), false);
+            boolean isUsable = true;
+            for (int i = 0; i < placement.length; i++) {
+                placement[i] = (int) granted.next().chunk();
+                isUsable &= chunks.isOpen(placement[i], stock.key.kind().tier());
             }
-            final List<Segment> placement = List.of(segments);
-            if (isUsable(stock, placement)) {
+            if (isUsable) {
                 stock.placements.add(placement);
                 usable++;
             } else {
-                placement.forEach(segment -> chunks.require(segment.chunk()));
-                rejected.add(() -> drop(stock, placement));
+                final int[] unusable = placement.clone();
+                Arrays.stream(unusable).forEach(chunks::require);
+                rejected.add(() -> drop(stock, unusable));
             }
         }
         if (2 * usable < extents) {
@@ -344,36 +359,19 @@ final class Prefetcher {
 
     private void dropUnusable() {
         for (final Stock stock : stocks.values()) {
-            for (int left = stock.placements.size(); left > 0; left--) {
-                final List<Segment> placement = stock.placements.removeFirst();
-                if (isUsable(stock, placement)) {
-                    stock.placements.addLast(placement);
-                } else {
-                    drop(stock, placement);
-                }
-            }
+            final Tier tier = stock.key.kind().tier();
+            stock.placements.removeIf(chunk -> !chunks.isOpen(chunk, tier), placement -> drop(stock, placement));
         }
-    }
-
-    private boolean isUsable(final Stock stock, final List<Segment> placement) {
-        for (final Segment segment : placement) {
-            if (!chunks.isOpen(segment.chunk(), stock.key.kind().tier())) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private void release(final Stock stock, final int extents) {
-        for (int i = 0; i < extents; i++) {
-            drop(stock, stock.placements.removeFirst());
-        }
+        stock.placements.removeFirst(extents, placement -> drop(stock, placement));
     }
 
-    private void drop(final Stock stock, final List<Segment> placement) {
+    private void drop(final Stock stock, final int[] placement) {
         final ExtentKind kind = stock.key.kind();
-        for (final Segment segment : placement) {
-            books.ledger().dropPrefetched(segment.chunk(), kind.spaceClass(), kind.segmentBytes());
+        for (final int chunk : placement) {
+            books.ledger().dropPrefetched(chunk, kind.spaceClass(), kind.segmentBytes());
         }
         dropped++;
         droppedInVersion = books.ledger().version();

@@ -1,7 +1,5 @@
 package io.stowage.client.keeper;
 
-import java.util.ArrayDeque;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The prefetched placements of one extent kind and locality, and the demand for them. */
@@ -21,8 +19,7 @@ final class Stock {
 
     final Key key;
 
-    /** Oldest first. */
-    final ArrayDeque<List<Segment>> placements = new ArrayDeque<>();
+    final Placements placements;
 
     /** Its share of the limits. */
     int target;
@@ -39,6 +36,7 @@ final class Stock {
 
     Stock(final Key key, final long nowNs) {
         this.key = key;
+        placements = new Placements(key.kind.segments());
         refillFromNs = nowNs;
         usedAtNs = nowNs;
         windowFromNs = nowNs;

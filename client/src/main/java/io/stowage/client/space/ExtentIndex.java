@@ -16,6 +16,9 @@ import org.agrona.collections.LongArrayList;
 public final class ExtentIndex {
     static final int BUCKETS = 4_096;
 
+    /** Ids that differ only in these lowest bits share a bucket, so that consecutive new extents do not each miss the cache. */
+    private static final int NEIGHBOUR_BITS = 4;
+
     // A bucket is its used length, followed by records: id (two ints), shape, and for each segment the ordinal of its
     // chunk, complemented if it is stale. An attached extent ends with its node and its zone.
     static final int FIRST = 1;
@@ -43,6 +46,9 @@ public final class ExtentIndex {
     private final int[][] buckets = new int[BUCKETS][];
     private final Int2IntHashMap ordinals = new Int2IntHashMap(-1);
     private final IntArrayList chunkIds = new IntArrayList();
+
+    /** What {@link #replace} stores, without an attachment. */
+    private final int[] record = new int[SEGMENTS + COUNT_MASK];
 
     /** No extent has ever had a higher id. Most applications count upwards, so a new extent needs no search. */
     private long highestId = Long.MIN_VALUE;
@@ -73,7 +79,6 @@ public final class ExtentIndex {
             throw new IllegalArgumentException(
                     "extent " + id + " has the tier " + tier + "; it must be CAPACITY or PERFORMANCE");
         }
-        final int[] record = new int[SEGMENTS + chunks.length];
         record[0] = (int) (id >>> Integer.SIZE);
         record[1] = (int) id;
         record[SHAPE] = chunks.length | (needed << COUNT_BITS) | (tier.value() << TIER_SHIFT);
@@ -84,9 +89,9 @@ public final class ExtentIndex {
         final int[] records = buckets[bucketOf(id)];
         final int old = find(id);
         if (old == 0) {
-            replace(record, 0, 0, false);
+            replace(0, 0, false);
         } else {
-            replace(record, node(records, old), zone(records, old), mayFollow(records, old));
+            replace(node(records, old), zone(records, old), mayFollow(records, old));
         }
     }
 
@@ -108,24 +113,25 @@ public final class ExtentIndex {
                         && mayFollow(records, offset) == follows)) {
             return;
         }
-        final int[] record = Arrays.copyOfRange(records, offset, offset + SEGMENTS + width(records, offset));
+        System.arraycopy(records, offset, record, 0, SEGMENTS + width(records, offset));
         record[SHAPE] &= (1 << MARK_SHIFT) - 1;
-        replace(record, node, zone, follows);
+        replace(node, zone, follows);
     }
 
-    private void replace(final int[] record, final int node, final int zone, final boolean mayFollow) {
+    private void replace(final int node, final int zone, final boolean mayFollow) {
+        final int length = SEGMENTS + width(record, 0);
         final long id = id(record, 0);
         final boolean isAttached = node != 0 || zone != 0;
         remove(id);
         highestId = Math.max(highestId, id);
         final int bucket = bucketOf(id);
         final int offset = buckets[bucket][0];
-        final int[] records = resize(bucket, offset + record.length + (isAttached ? ATTACHMENT : 0));
-        System.arraycopy(record, 0, records, offset, record.length);
+        final int[] records = resize(bucket, offset + length + (isAttached ? ATTACHMENT : 0));
+        System.arraycopy(record, 0, records, offset, length);
         if (isAttached) {
             records[offset + SHAPE] |= ATTACHED | (mayFollow ? MAY_FOLLOW : 0);
-            records[offset + record.length] = node;
-            records[offset + record.length + 1] = zone;
+            records[offset + length] = node;
+            records[offset + length + 1] = zone;
         }
         observer.onRecord(bucket, offset, 1);
     }
@@ -227,7 +233,8 @@ public final class ExtentIndex {
     }
 
     static int bucketOf(final long id) {
-        return (int) ((id * 0x9E37_79B9_7F4A_7C15L) >>> (Long.SIZE - Integer.numberOfTrailingZeros(BUCKETS)));
+        return (int) (((id >> NEIGHBOUR_BITS) * 0x9E37_79B9_7F4A_7C15L)
+                >>> (Long.SIZE - Integer.numberOfTrailingZeros(BUCKETS)));
     }
 
     /** The offset of an extent in its bucket; 0: it is not there. */

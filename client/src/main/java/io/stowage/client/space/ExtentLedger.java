@@ -195,7 +195,7 @@ public final class ExtentLedger {
     /** A segment that a request reserved goes into stock. */
     void addPrefetched(final long version, final int chunk, final int spaceClass, final long segmentBytes) {
         requireKey(chunk, spaceClass);
-        changesOf(version).changePrefetched(SpaceRows.key(chunk, spaceClass), 1, segmentBytes);
+        changesOf(version).changePrefetched(SpaceRows.key(chunk, spaceClass), 1, 0, segmentBytes);
         stock.addAndGet(SpaceRows.key(chunk, spaceClass), segmentBytes);
         changeCount++;
     }
@@ -210,8 +210,7 @@ public final class ExtentLedger {
      * @throws IllegalArgumentException if no such segment is in stock; nothing is changed.
      */
     public void usePrefetched(final int chunk, final int spaceClass, final long segmentBytes) {
-        dropPrefetched(chunk, spaceClass, segmentBytes);
-        add(version(), chunk, spaceClass, 1, segmentBytes);
+        takePrefetched(chunk, spaceClass, segmentBytes, 1);
     }
 
     /**
@@ -223,6 +222,10 @@ public final class ExtentLedger {
      * @throws IllegalArgumentException if no such segment is in stock; nothing is changed.
      */
     public void dropPrefetched(final int chunk, final int spaceClass, final long segmentBytes) {
+        takePrefetched(chunk, spaceClass, segmentBytes, 0);
+    }
+
+    private void takePrefetched(final int chunk, final int spaceClass, final long segmentBytes, final int stored) {
         final long key = SpaceRows.key(chunk, spaceClass);
         if (segmentBytes < 1 || stock.get(key) < segmentBytes) {
             throw new IllegalArgumentException(
@@ -231,7 +234,7 @@ public final class ExtentLedger {
         }
         stock.addAndGet(key, -segmentBytes);
         // Never in the base or an older version: a report that lacks the stored segment must still have it in stock.
-        changesOf(version()).changePrefetched(key, -1, -segmentBytes);
+        changesOf(version()).changePrefetched(key, -1, stored, segmentBytes);
         changeCount++;
     }
 

@@ -37,7 +37,9 @@ final class ExtentSpread {
     private int needed;
     private int tier;
     private int pool;
-    private boolean isShared;
+
+    /** A bit for each level at which two copies share a domain. */
+    private int sharedLevels;
 
     /** The ids of the attached node and the preferred zone; 0: none. */
     private int node;
@@ -50,6 +52,9 @@ final class ExtentSpread {
 
     ExtentSpread(final FleetView view) {
         this.view = view;
+        for (int level = CHUNK; level < LEVELS; level++) {
+            separate(level, MAX_WIDTH);
+        }
     }
 
     void load(final int[] records, final int offset) {
@@ -61,6 +66,9 @@ final class ExtentSpread {
         zone = ExtentIndex.zone(records, offset);
         zoneSurplus = zone == 0 ? 0 : -Math.min(width / 2 + 1, Math.max(1, width - 1));
         isLocal = false;
+        for (int levels = sharedLevels; levels != 0; levels &= levels - 1) {
+            separate(Integer.numberOfTrailingZeros(levels), count);
+        }
         count = 0;
         pool = 0;
         for (int i = 0; i < width; i++) {
@@ -72,9 +80,22 @@ final class ExtentSpread {
                 zoneSurplus += isInZone(count - 1) ? 1 : 0;
             }
         }
-        isShared = false;
-        for (int level = CHUNK; level < LEVELS; level++) {
-            group(level);
+        sharedLevels = 0;
+        for (int i = 1; i < count; i++) {
+            for (int other = 0; other < i; other++) {
+                sharedLevels |= view.sharedLevels(copies[i], copies[other]);
+            }
+        }
+        for (int levels = sharedLevels; levels != 0; levels &= levels - 1) {
+            group(Integer.numberOfTrailingZeros(levels));
+        }
+    }
+
+    /** Makes each copy a domain of its own. That holds at most levels of most extents, so only the other levels are grouped. */
+    private void separate(final int level, final int copyCount) {
+        for (int i = 0; i < copyCount; i++) {
+            firsts[level][i] = i;
+            sizes[level][i] = 1;
         }
     }
 
@@ -88,7 +109,6 @@ final class ExtentSpread {
             firsts[level][i] = first;
             sizes[level][i] = 0;
             sizes[level][first]++;
-            isShared |= first != i;
         }
     }
 
@@ -132,6 +152,10 @@ final class ExtentSpread {
 
     /** How many domains of a level it survives, if those with most of its copies fail at once; at most {@link #MOST_LOSSES}. */
     int survives(final int level) {
+        final int spare = count - needed;
+        if ((sharedLevels & (1 << level)) == 0) {
+            return Math.clamp(spare, 0, MOST_LOSSES);
+        }
         int largest = 0;
         int second = 0;
         int third = 0;
@@ -141,7 +165,6 @@ final class ExtentSpread {
             second = Math.max(second, Math.min(largest, size));
             largest = Math.max(largest, size);
         }
-        final int spare = count - needed;
         if (spare < 0 || largest > spare) {
             return 0;
         }
@@ -173,7 +196,7 @@ final class ExtentSpread {
      * from the zone down: its move then helps at most levels. The preferred zone's share comes first, and the local replica moves last.
      */
     int bestMove() {
-        if ((!isShared && zoneSurplus >= 0) || !isAtRest()) {
+        if ((sharedLevels == 0 && zoneSurplus >= 0) || !isAtRest()) {
             return NO_MOVE;
         }
         int best = NO_MOVE;

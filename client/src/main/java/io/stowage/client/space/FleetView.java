@@ -147,6 +147,15 @@ final class FleetView {
         return domains[ordinal * STRIDE + level];
     }
 
+    /** A bit for each level at which two chunks are in the same domain. */
+    int sharedLevels(final int ordinal, final int other) {
+        int levels = 0;
+        for (int level = CHUNK; level < LEVELS; level++) {
+            levels |= domain(ordinal, level) == domain(other, level) ? 1 << level : 0;
+        }
+        return levels;
+    }
+
     /** The ordinal of a chunk of a node that takes segments, or {@link #NO_CHUNK}. */
     int openChunk(final int pool, final int tier, final int node) {
         return (int) openChunks[tier].get(Hashing.compoundKey(pool, node));

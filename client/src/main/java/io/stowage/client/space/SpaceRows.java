@@ -55,10 +55,13 @@ final class SpaceRows {
         add(offset + RX_BYTES_OFFSET, rxBytes);
     }
 
-    void changePrefetched(final long key, final long segments, final long bytes) {
+    /** Adds so many segments of one size to a row's stock, and so many to those that it stores. */
+    void changePrefetched(final long key, final long prefetched, final long stored, final long segmentBytes) {
         final int offset = offsetForChange(key);
-        add(offset + PREFETCHED_SEGMENTS_OFFSET, segments);
-        add(offset + PREFETCHED_BYTES_OFFSET, bytes);
+        add(offset + PREFETCHED_SEGMENTS_OFFSET, prefetched);
+        add(offset + PREFETCHED_BYTES_OFFSET, prefetched * segmentBytes);
+        add(offset + SEGMENTS_OFFSET, stored);
+        add(offset + BYTES_OFFSET, stored * segmentBytes);
     }
 
     /** Adds every row of another table to this one. */

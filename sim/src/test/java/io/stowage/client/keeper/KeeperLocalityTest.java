@@ -26,6 +26,8 @@ class KeeperLocalityTest {
     private final PolicyCluster cluster = new PolicyCluster(1);
     private final Store store = cluster.store;
     private final Random random = new Random(1);
+    private int moves;
+    private int returns;
 
     @AfterEach
     void close() {
@@ -66,6 +68,17 @@ class KeeperLocalityTest {
 
     /** Settles, and requires few moves, hardly any of them back, and then a hundred periods without any. */
     private void assertFewMoves(final double factor, final double returnsPercent) {
+        settleWithFewMoves(factor);
+        assertFewReturns(returnsPercent);
+    }
+
+    private void assertFewReturns(final double percent) {
+        assertThat(100.0 * returns / moves)
+                .as("percent of moves back to an earlier chunk")
+                .isLessThanOrEqualTo(percent);
+    }
+
+    private void settleWithFewMoves(final double factor) {
         final List<Extent> before = List.copyOf(store.table.extents());
         cluster.changes.clear();
         settle();
@@ -73,7 +86,7 @@ class KeeperLocalityTest {
         System.out.println(cluster.changes.size() + " moves, at least " + bound);
         assertThat((double) cluster.changes.size()).as("moves").isBetween((double) bound, factor * bound);
         final Set<List<Long>> left = new HashSet<>();
-        int returns = 0;
+        moves += cluster.changes.size();
         for (final Change change : cluster.changes) {
             final long id = change.after().id();
             assertThat(only(change.before(), change.after()))
@@ -82,9 +95,6 @@ class KeeperLocalityTest {
             returns += left.contains(List.of(id, (long) only(change.after(), change.before()))) ? 1 : 0;
             left.add(List.of(id, (long) only(change.before(), change.after())));
         }
-        assertThat(100.0 * returns / cluster.changes.size())
-                .as("percent of moves back to an earlier chunk")
-                .isLessThanOrEqualTo(returnsPercent);
 
         final int copies = cluster.disks.copies.size();
         store.pass(100 * PERIOD_MS);
@@ -252,13 +262,19 @@ class KeeperLocalityTest {
     @ValueSource(ints = {30, 65})
     void shouldFollowManyVolumes(final int percent) {
         addRacks(6, 4, 1);
-        for (final long id : fillFromAllNodes(percent)) {
-            if (random.nextInt(10) < 3) {
-                cluster.setPolicy(List.of(id), REPLICAS.attachedTo(1 + random.nextInt(24)));
+        final List<Long> ids = fillFromAllNodes(percent);
+
+        // One round may have only 130 moves, too few to measure half a percent.
+        for (int round = 0; round < 6; round++) {
+            for (final long id : ids) {
+                if (random.nextInt(10) < 3) {
+                    cluster.setPolicy(List.of(id), REPLICAS.attachedTo(1 + random.nextInt(24)));
+                }
             }
+            settleWithFewMoves(1.2);
         }
 
-        assertFewMoves(1.2, 0.5);
+        assertFewReturns(0.5);
     }
 
     @Test

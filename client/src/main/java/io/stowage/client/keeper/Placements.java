@@ -1,0 +1,75 @@
+package io.stowage.client.keeper;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+
+/** A queue of placements of one width, oldest first. It holds only chunk ids, so that a large stock is quick to scan and adds no objects to the heap. */
+final class Placements {
+    private final int width;
+    private int[] chunks = {};
+    private int start;
+    private int end;
+
+    Placements(final int width) {
+        this.width = width;
+    }
+
+    int size() {
+        return (end - start) / width;
+    }
+
+    boolean isEmpty() {
+        return start == end;
+    }
+
+    void add(final int[] placement) {
+        if (end + width > chunks.length) {
+            final int length = end - start;
+            chunks = Arrays.copyOfRange(chunks, start, start + 2 * length + Stock.BATCH * width);
+            start = 0;
+            end = length;
+        }
+        System.arraycopy(placement, 0, chunks, end, width);
+        end += width;
+    }
+
+    /** The oldest placement, as the segments of an extent. */
+    List<Segment> first() {
+        final Segment[] segments = new Segment[width];
+        for (int i = 0; i < width; i++) {
+            segments[i] = new Segment(chunks[start + i], false);
+        }
+        return List.of(segments);
+    }
+
+    void removeFirst() {
+        start += width;
+    }
+
+    /** Removes so many of the oldest placements, and passes each to a consumer. */
+    void removeFirst(final int count, final Consumer<int[]> removed) {
+        for (int i = 0; i < count; i++, start += width) {
+            removed.accept(Arrays.copyOfRange(chunks, start, start + width));
+        }
+    }
+
+    /** Removes the placements with a segment on such a chunk, and passes each to a consumer. */
+    void removeIf(final IntPredicate isAffected, final Consumer<int[]> removed) {
+        int kept = start;
+        for (int at = start; at < end; at += width) {
+            int i = 0;
+            while (i < width && !isAffected.test(chunks[at + i])) {
+                i++;
+            }
+            if (i < width) {
+                removed.accept(Arrays.copyOfRange(chunks, at, at + width));
+            } else {
+                System.arraycopy(chunks, at, chunks, kept, width);
+                kept += width;
+            }
+        }
+        end = kept;
+    }
+}
