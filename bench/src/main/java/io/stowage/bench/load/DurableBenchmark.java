@@ -34,7 +34,7 @@ public final class DurableBenchmark implements AutoCloseable {
     /** Ozone's storage container manager leaves the record of a block to another service. */
     private static final List<Peer> PEERS = List.of(new Peer("hdfs-namenode", true), new Peer("ozone-scm", false));
 
-    /** A peer's turns are so many times as long while it warms up: it has far more code to compile. */
+    /** The turns of the peers and the keepers are so many times as long while they warm up: they have far more code to compile. */
     private static final int PEER_WARM_UP = 2;
 
     private static final long MAX_SLICE_NS = TimeUnit.MILLISECONDS.toNanos(800);
@@ -158,7 +158,7 @@ public final class DurableBenchmark implements AutoCloseable {
         for (final Demand demand : options.demands()) {
             entrants.getFirst().takeTurn(demand, ownNs);
             if (demand.isSingle()) {
-                prefetching.takeTurn(demand, ownNs);
+                prefetching.takeTurn(demand, peerNs);
             }
             List.copyOf(entrants.subList(1, entrants.size())).forEach(peer -> attempt(peer, demand, peerNs));
         }

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,55 +25,63 @@ import org.jspecify.annotations.Nullable;
  */
 public class MemoryTable implements ExtentTable, Disks {
     private static final int WIDTH = Grants.REPLICAS;
+    private static final int ROW = 1 + WIDTH;
+    private static final int ROWS_PER_PAGE = 16_384;
 
-    private final List<@Nullable ExtentKind> kinds = new ArrayList<>();
+    private final List<ExtentKind> kinds = new ArrayList<>();
 
-    /** Complemented where the segment is stale. */
-    private final IntArrayList chunks = new IntArrayList(IntArrayList.INITIAL_CAPACITY, Integer.MIN_VALUE);
+    /** A row for each id: the number of its kind from 1, or 0, and its chunks, complemented where the segment is stale. */
+    private final List<int[]> pages = new ArrayList<>();
 
     /** An empty table. */
     public MemoryTable() {}
 
     @Override
     public Collection<Extent> extents() {
-        return IntStream.range(0, kinds.size())
-                .filter(id -> kinds.get(id) != null)
-                .mapToObj(id -> Objects.requireNonNull(extent(id)))
+        return IntStream.range(0, pages.size() * ROWS_PER_PAGE)
+                .mapToObj(this::extent)
+                .filter(Objects::nonNull)
                 .toList();
     }
 
     @Override
     public @Nullable Extent extent(final long id) {
-        final ExtentKind kind = id < kinds.size() ? kinds.get((int) id) : null;
-        if (kind == null) {
+        if (id / ROWS_PER_PAGE >= pages.size()) {
+            return null;
+        }
+        final int[] page = pages.get((int) (id / ROWS_PER_PAGE));
+        final int row = (int) (id % ROWS_PER_PAGE) * ROW;
+        if (page[row] == 0) {
             return null;
         }
         final Segment[] segments = new Segment[WIDTH];
         for (int i = 0; i < WIDTH; i++) {
-            final int chunk = chunks.getInt((int) id * WIDTH + i);
+            final int chunk = page[row + 1 + i];
             segments[i] = new Segment(chunk < 0 ? ~chunk : chunk, chunk < 0);
         }
-        return new Extent(id, kind, 0, List.of(segments));
+        return new Extent(id, kinds.get(page[row] - 1), 0, List.of(segments));
     }
 
     /** Fails the benchmark if two segments share a chunk: each chunk of a fleet has its own node. */
     @Override
     public void save(final Extent extent) {
         final int id = Math.toIntExact(extent.id());
-        while (kinds.size() <= id) {
-            kinds.add(null);
-            for (int i = 0; i < WIDTH; i++) {
-                chunks.addInt(0);
-            }
+        while (pages.size() <= id / ROWS_PER_PAGE) {
+            pages.add(new int[ROWS_PER_PAGE * ROW]);
         }
+        if (!kinds.contains(extent.kind())) {
+            kinds.add(extent.kind());
+        }
+        final int[] page = pages.get(id / ROWS_PER_PAGE);
+        final int row = id % ROWS_PER_PAGE * ROW;
         for (int i = 0; i < WIDTH; i++) {
             final Segment segment = extent.segments().get(i);
             if (extent.indexOf(segment.chunk()) != i) {
                 throw new BenchException("an extent has two segments on one chunk: " + extent);
             }
-            chunks.setInt(id * WIDTH + i, segment.isStale() ? ~segment.chunk() : segment.chunk());
+            page[row + 1 + i] = segment.isStale() ? ~segment.chunk() : segment.chunk();
         }
-        kinds.set(id, extent.kind());
+        page[row] = 1 + kinds.indexOf(extent.kind());
     }
 
     @Override
