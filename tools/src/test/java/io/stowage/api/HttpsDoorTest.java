@@ -353,6 +353,20 @@ class HttpsDoorTest {
     }
 
     @Test
+    void shouldKeepSnapshotsAndBackupsForOperators() {
+        final RawHttps door = connect();
+
+        for (final String secret : List.of(manager, agent, DoorServer.bearer(secrets, Role.SERVICE_MANAGER))) {
+            assertThat(List.of(
+                            door.postTo("/v1/cluster/snapshot", "", secret),
+                            door.postTo("/v1/cluster/backup", "", secret),
+                            door.get("/v1/cluster/backup?offset=0&position=0", secret)))
+                    .allSatisfy(response -> assertThat(response.verdict()).isEqualTo("403 NOT_AUTHORISED"));
+        }
+        assertThat(door.get("/v1/cluster/members", agent).status()).isEqualTo(403);
+    }
+
+    @Test
     void shouldTakeTheRoleOfACertificate() {
         final Authority.Issued files = authority.client("extent-manager");
         final RawHttps door = keep(
