@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A session with a cluster. It outlives its leader: while there is none, frames are refused with {@link OfferCode#NOT_CONNECTED} or
  * back pressure, and once another leads, the session goes on there under the same number.
  *
- * <p>The old leader's ingress is never taken by the new one: what it did not commit is gone, and cannot come late.
+ * <p>The new leader never reads the old one's ingress. An unanswered command may have taken effect, but not after those sent to the new leader.
  */
 final class ClusterTransport implements Transport {
     private final SessionContext context;

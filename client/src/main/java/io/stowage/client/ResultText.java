@@ -254,8 +254,8 @@ public final class ResultText {
             case CHUNKS_SILENT ->
                 "the request fits once unresponsive or starting chunks send keepalives; try again later";
             case SPACE_UNSETTLED ->
-                "new thin segments, and reservations from before a restart, count in full until they are reported and"
-                        + " measured; wait for the next report, and ask again";
+                "new thin segments, reservations from before a restart and prefetched placements hold space until they"
+                        + " are reported and measured; wait for the next report, and ask again";
             case CHUNKS_FULL -> "too few chunks have enough free space; ask for less, or free or add space";
             case OVERSUBSCRIBED ->
                 "the chunks have reached their thin oversubscription limit; free or add space, or raise"

@@ -90,7 +90,7 @@ public enum ServerCounter {
             "disk full",
             Metric.Type.GAUGE,
             "stowage_journal_disk_full",
-            "1 while commands are refused because the disk is nearly full"),
+            "1 while the disk is nearly full; a standalone server then refuses commands"),
 
     /** Errors that the error log counted. */
     ERRORS(1013, "errors", Metric.Type.COUNTER, "stowage_errors", "errors; see the error log for details"),

@@ -234,7 +234,7 @@ public enum Key {
             "cluster.members",
             text(""),
             "Members of the cluster, identical on all members and clients, as in"
-                    + " 0=host0:5710,1=host1:5710,2=host2:5710. Each member uses five consecutive UDP ports, starting at the"
+                    + " 0=host0:5710,1=host1:5710,2=host2:5710. Each member uses six consecutive UDP ports, starting at the"
                     + " given one. Empty: standalone server."),
     CLUSTER_MEMBER(
             "cluster.member",

@@ -20,7 +20,7 @@ import picocli.CommandLine.ParameterException;
         name = "transfer-leader",
         description = {
             "Make the leader step down, and wait for a new leader.",
-            "The other members elect the new leader; it cannot be chosen. Sessions continue."
+            "The other members elect the new leader; it cannot be chosen. Aeron sessions continue, and TLS clients reconnect."
         })
 final class ClusterTransferLeader extends ClientCommand {
     private static final int STANDALONE = -1;

@@ -84,7 +84,7 @@ public final class RebalanceCommand extends Group {
     /** Stops it. */
     @Command(
             name = "pause",
-            description = "Start no new moves for balance or spread repair. Drains and rebuilds continue.")
+            description = "Start no new moves for balance, spread repair or locality. Drains and rebuilds continue.")
     static final class Pause extends ActionCommand {
         @Override
         protected int run(final BlockingOperator operator) {
@@ -120,7 +120,7 @@ public final class RebalanceCommand extends Group {
     @Command(
             name = "window",
             description = {
-                "Set the hours and days in which balance may run, or show them. Drains, rebuilds and spread repair run at any time.",
+                "Set the hours and days in which balance and locality moves may run, or show them. Drains, rebuilds and spread repair run at any time.",
                 "A window that passes midnight belongs to the day on which it opens. The server keeps a fixed offset from UTC, and does not follow summer time."
             })
     static final class SetWindow extends ActionCommand {
