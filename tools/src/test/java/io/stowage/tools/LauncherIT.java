@@ -74,6 +74,16 @@ class LauncherIT {
     }
 
     @Test
+    void shouldCheckEachMemoryAccessInTheSimulator() throws Exception {
+        assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
+
+        final Ended ended =
+                run(scratch, Map.of("STOWAGE_OPTS", "-XshowSettings:properties"), ROOT + "/stowage", "sim", "--help");
+
+        assertThat(ended.err()).contains("io.stowage.bounds.unchecked = false");
+    }
+
+    @Test
     void shouldReadNamesInUtf8WhereNoLocaleIsSet() throws Exception {
         assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
 
