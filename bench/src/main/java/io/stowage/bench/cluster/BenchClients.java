@@ -15,6 +15,7 @@ import io.stowage.codecs.Role;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.config.Key;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 
 /** The side of the clients: a media driver and an Aeron client for the sessions of both systems. Single-threaded. */
@@ -59,6 +60,17 @@ public final class BenchClients implements AutoCloseable {
         try (StowageClient operator = StowageClient.connect(session(cluster, Role.OPERATOR, 0))) {
             return new BenchFleet(new SessionCommander(operator, BenchedCluster.CLUSTER, idle.create()))
                     .build(shape, FILL_SHARE);
+        }
+    }
+
+    /** Sends one keepalive for each chunk of a fleet that was built, unless it is stopped first. */
+    void keepAlive(final BenchedCluster cluster, final FleetShape shape, final BooleanSupplier isStopped) {
+        try (StowageClient operator = StowageClient.connect(session(cluster, Role.OPERATOR, 0))) {
+            final BenchFleet fleet =
+                    new BenchFleet(new SessionCommander(operator, BenchedCluster.CLUSTER, idle.create()));
+            for (int i = 0; i < shape.chunks() && !isStopped.getAsBoolean(); i++) {
+                fleet.keepAlive(i + 1, shape.capacityBytes(i));
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package io.stowage.bench.cluster;
 import io.aeron.AeronCounters;
 import io.stowage.bench.BenchException;
 import io.stowage.bench.fleet.BenchFleet;
+import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.load.Loop;
 import io.stowage.bench.load.Sample;
 import io.stowage.bench.load.SnapshotThread;
@@ -12,6 +13,7 @@ import io.stowage.bench.output.Numbers;
 import io.stowage.codecs.Role;
 import java.io.PrintStream;
 import java.util.DoubleSummaryStatistics;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,9 @@ final class ElectionSoak {
 
     private static final long SLICE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long PROGRESS_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** The longest chunk timeout that can be set is an hour. */
+    private static final long KEEP_ALIVE_NS = TimeUnit.MINUTES.toNanos(20);
 
     private final BenchedCluster cluster;
     private final BenchClients clients;
@@ -34,6 +39,8 @@ final class ElectionSoak {
     private volatile boolean isOver;
     private @Nullable SnapshotThread<Boolean> snapshot;
     private long snapshotDueNs;
+    private CompletableFuture<?> keepAlives = CompletableFuture.completedFuture(0);
+    private long keepAlivesDueNs = begunNs;
     private long progressDueNs = begunNs + PROGRESS_NS;
     private long commands;
     private long longestWaitNs;
@@ -64,6 +71,7 @@ final class ElectionSoak {
             finishSnapshot();
         } finally {
             isOver = true;
+            keepAlives.handle((_, _) -> true).join();
         }
         return new FailoverReport.Soak(
                 options.soakSeconds(),
@@ -119,6 +127,18 @@ final class ElectionSoak {
             finishSnapshot();
             snapshot = new SnapshotThread<>(cluster::takeSnapshot);
             snapshotDueNs = nowNs + TimeUnit.SECONDS.toNanos(options.snapshotSeconds());
+        }
+        if (keepAlives.isCompletedExceptionally() && term() == firstTerm) {
+            throw new BenchException("a keepalive failed: " + keepAlives.exceptionNow(), keepAlives.exceptionNow());
+        }
+        if (nowNs - keepAlivesDueNs >= 0 && keepAlives.isDone()) {
+            keepAlivesDueNs = nowNs + KEEP_ALIVE_NS;
+            keepAlives = CompletableFuture.runAsync(
+                    () -> clients.keepAlive(cluster, new FleetShape(options.chunks()), () -> isOver),
+                    task -> Thread.ofPlatform()
+                            .daemon()
+                            .name("bench-keepalives")
+                            .start(task));
         }
         if (nowNs - progressDueNs >= 0) {
             progressDueNs = nowNs + PROGRESS_NS;
