@@ -57,12 +57,25 @@ public final class MoveAccounting {
     /** Whether the plan still wants anything off a chunk. An extent manager may not have heard yet that it does not. */
     public boolean isWanted(final int chunk, final int tier, final long nowMs) {
         if (freesSpace(chunk, tier)) {
-            return plan.get(chunk, tier, OfTier.OUT_LEFT) > 0;
+            // The drain may have ended since the plan, and these moves may lower the spread.
+            return plan.get(chunk, tier, OfTier.OUT_LEFT) > 0 && isAnyDraining(chunks.pool(chunk), tier);
         }
         return plan.get(chunk, tier, OfTier.OUT_LEFT) > 0
                 && plan.get(chunk, OfChunk.IS_LEFT_OUT) == 0
                 && rules.isOpen(nowMs)
                 && !rules.waitsForRecovery(chunks.pool(chunk), nowMs);
+    }
+
+    private boolean isAnyDraining(final int pool, final int tier) {
+        for (int row = 0; row < chunks.highWater(); row++) {
+            if (chunks.isUsed(row)
+                    && chunks.isRemoving(row)
+                    && chunks.pool(row) == pool
+                    && chunks.segments(row, tier) > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether the moves that the plan wants off a chunk serve a drain: they have its limits, and no pause stops them. */

@@ -46,7 +46,7 @@ final class SpaceForDrains {
             full += isFull(position) ? 1 : 0;
             leftBytes += isRemoving.test(targets.chunk(position)) ? targets.load(position) : 0;
         }
-        final boolean frees = full > 0 && bounds.judge(isRemoving, nowMs) != Feasibility.NO;
+        final boolean frees = full > 0 && leftBytes > 0 && bounds.judge(isRemoving, nowMs) != Feasibility.NO;
         shareBytes = frees ? Math.max(LEAST_SEGMENTS * unplacedBytes, leftBytes / full) : 0;
         final boolean wasInVain =
                 pools.is(pool, tier, Feedback.IS_FREEING) && !pools.is(pool, tier, Feedback.HAS_FREED);

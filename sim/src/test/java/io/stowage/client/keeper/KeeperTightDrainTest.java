@@ -53,11 +53,35 @@ class KeeperTightDrainTest {
 
     @Test
     void shouldEndWhileBalanceIsPaused() {
+        pauseBalance();
+
+        drain();
+    }
+
+    @Test
+    void shouldFreeNoMoreSpaceOnceTheDrainIsCancelled() {
+        pauseBalance();
+        final List<Copy> copies = store.disks.copies;
+        copies.clear();
+        store.protocol.repositions().maxRunning(1);
+        store.server.require(store.server.removeChunk(store.operator, 1));
+        store.await(
+                "a full chunk frees space",
+                () -> copies.stream()
+                        .anyMatch(copy ->
+                                copy.extent().segments().get(copy.index()).chunk() != 1));
+
+        store.server.require(store.server.cancelRemoval(store.operator, 1));
+        copies.clear();
+        store.pass(60_000);
+
+        assertThat(copies.size()).isZero();
+    }
+
+    private void pauseBalance() {
         store.server.require(store.server.submit(store.server
                 .begin(new PauseRebalanceEncoder(), store.operator)
                 .on(BooleanType.TRUE)
                 .encodedLength()));
-
-        drain();
     }
 }
