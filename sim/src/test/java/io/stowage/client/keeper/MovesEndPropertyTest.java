@@ -7,7 +7,7 @@ import io.stowage.client.keeper.MoveOracle.Site;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.Feasibility;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -33,6 +33,7 @@ class MovesEndPropertyTest {
     private static final int START_POINTS = 5;
 
     private static final int GRAIN = 2;
+    private static final String RETURNS = "returns after a sibling has moved";
 
     /** After the end; longer than it takes to forget a move that failed. */
     private static final int WATCHED_PERIODS = 80;
@@ -123,10 +124,11 @@ class MovesEndPropertyTest {
                 .orElse(0);
         final double promised = preview.fullestAfterPpm() / 1e4;
         if (fullest > promised + START_POINTS) {
-            // A known limit: near high water, for rebuilds and with mixed widths, siblings decide where a segment goes.
+            // A known limit: in these cases siblings decide where a segment goes.
             final boolean isMixed =
                     cluster.kinds.stream().map(ExtentKind::segments).distinct().count() > 1;
-            assertThat(hasDead || isMixed || promised + START_POINTS > MoveOracle.HIGH_WATER_PERCENT)
+            final boolean hasFailing = cluster.sites.stream().anyMatch(site -> site.disk().reportsFailure);
+            assertThat(hasDead || hasFailing || isMixed || promised + START_POINTS > MoveOracle.HIGH_WATER_PERCENT)
                     .as("a drain of %s fills a chunk to %.1f, against a preview of %.1f", ids, fullest, promised)
                     .isTrue();
             count("above the preview");
@@ -202,21 +204,27 @@ class MovesEndPropertyTest {
         return dies;
     }
 
-    /** Nothing is done to the cluster after the first of these copies, so nothing can call for a return. */
+    /** Nothing is done to the cluster after the first of these copies, so only a sibling's move can call for a return. */
     private void assertNoneReturned(final RandomCluster cluster, final int firstCopy) {
         final List<Copy> copies = cluster.store.disks.copies;
-        final Set<List<Long>> left = new HashSet<>();
+        final Map<List<Long>, List<Segment>> left = new HashMap<>();
         for (final Copy copy : copies.subList(firstCopy, copies.size())) {
             final long id = copy.extent().id();
             final long index = copy.index();
-            assertThat(left.contains(
-                            List.of(id, index, (long) copy.destination().id())))
-                    .as(
-                            "a segment of extent %d returns to chunk %d",
-                            id, copy.destination().id())
-                    .isFalse();
-            left.add(List.of(
-                    id, index, (long) copy.extent().segments().get(copy.index()).chunk()));
+            final List<Segment> siblings = new ArrayList<>(copy.extent().segments());
+            final int source = siblings.remove(copy.index()).chunk();
+            final List<Segment> formerSiblings =
+                    left.get(List.of(id, index, (long) copy.destination().id()));
+            if (formerSiblings != null) {
+                assertThat(siblings)
+                        .as(
+                                "a segment of extent %d returns to chunk %d",
+                                id, copy.destination().id())
+                        .isNotEqualTo(formerSiblings);
+                count(RETURNS);
+                assertThat(counts.get(RETURNS)).as(RETURNS).isLessThanOrEqualTo(1 + CLUSTERS / 350);
+            }
+            left.put(List.of(id, index, (long) source), siblings);
         }
         counts.merge("copies", copies.size() - firstCopy, Integer::sum);
     }

@@ -76,7 +76,7 @@ final class PolicyOracle {
         final boolean mayBeRepair = before.segments().stream()
                 .anyMatch(segment -> segment.isStale()
                         || faultyAtNs.getOrDefault(segment.chunk(), -RECENT_NS) > store.nowNs() - RECENT_NS);
-        // A known limit: such a move can reduce spread (seed 77), perhaps to free space for the drain.
+        // A move that frees space for a drain may reduce the spread, and only this tier is ever full.
         final boolean mayFreeSpace =
                 before.kind().tier() == Tier.PERFORMANCE && drainedAtNs > store.nowNs() - RECENT_NS;
         if (mayBeRepair || mayFreeSpace || cluster.relocatedAtNs(before.id()) > store.nowNs() - RECENT_NS) {
