@@ -53,7 +53,8 @@ public:
     /// Called with -1 before a record changes or is removed, and with 1 after it has changed or was added.
     std::function<void(std::size_t bucket, ExtentRecord, int sign)> observer;
 
-    static std::size_t bucketOf(std::uint64_t id) { return static_cast<std::size_t>(id * 0x9E3779B97F4A7C15 >> 52); }
+    /// Sixteen consecutive ids share a bucket, so that new extents do not each miss the cache.
+    static std::size_t bucketOf(std::uint64_t id) { return static_cast<std::size_t>((id >> 4U) * 0x9E3779B97F4A7C15 >> 52); }
 
     [[nodiscard]] ExtentRecord find(std::uint64_t id) const;
 

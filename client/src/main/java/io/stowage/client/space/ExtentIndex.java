@@ -233,7 +233,7 @@ public final class ExtentIndex {
     }
 
     static int bucketOf(final long id) {
-        return (int) (((id >> NEIGHBOUR_BITS) * 0x9E37_79B9_7F4A_7C15L)
+        return (int) (((id >>> NEIGHBOUR_BITS) * 0x9E37_79B9_7F4A_7C15L)
                 >>> (Long.SIZE - Integer.numberOfTrailingZeros(BUCKETS)));
     }
 
