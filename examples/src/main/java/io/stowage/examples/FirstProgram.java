@@ -10,6 +10,7 @@ import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -21,6 +22,9 @@ public final class FirstProgram {
                 .embeddedDriver(true)
                 .senderId(99)
                 .incarnation(System.currentTimeMillis());
+        if (args.length > 1) {
+            session.secretsFile(Path.of(args[1]));
+        }
         final int thick = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
         final ExtentKind kind = ExtentKind.replicas(thick, 1 << 20, 3);
         final MemoryStore store = new MemoryStore();
