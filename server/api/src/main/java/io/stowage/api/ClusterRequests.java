@@ -79,6 +79,7 @@ final class ClusterRequests implements AutoCloseable {
                     .put("member", each.member())
                     .put("endpoint", each.endpoint())
                     .put("running", census.running().contains(each.member()))
+                    .put("self", host.context() instanceof ClusterMemberContext own && own.memberId() == each.member())
                     .put("leader", each.leader())
                     .put("term", each.term());
         }

@@ -16,8 +16,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
@@ -115,7 +117,21 @@ public final class ClusterApi {
                 .body();
     }
 
-    private MemberCensus censusAt(final TlsEndpoint endpoint) {
+    /** The listed host of each member that answers, by member. It may be on another network than the member's address in the cluster. */
+    public Map<Integer, String> hosts() {
+        final Map<Integer, String> hosts = new ConcurrentHashMap<>();
+        endpoints.stream()
+                .map(endpoint -> CompletableFuture.runAsync(
+                        () -> membersAt(endpoint).stream()
+                                .filter(row -> row.path("self").asBoolean(false))
+                                .forEach(row -> hosts.put(row.path("member").asInt(), endpoint.host())),
+                        Thread::startVirtualThread))
+                .toList()
+                .forEach(asked -> asked.exceptionally(_ -> null).join());
+        return hosts;
+    }
+
+    private List<JsonNode> membersAt(final TlsEndpoint endpoint) {
         final Response response;
         try {
             response = send(endpoint, "GET", CLUSTER + "members", null, timeout.plusNanos(MemberCensus.TIMEOUT_NS));
@@ -125,7 +141,11 @@ public final class ClusterApi {
         if (response.status() != HttpURLConnection.HTTP_OK) {
             throw new ToolException(endpoint + ": " + response.message());
         }
-        final List<JsonNode> rows = response.json().path("rows").valueStream().toList();
+        return response.json().path("rows").valueStream().toList();
+    }
+
+    private MemberCensus censusAt(final TlsEndpoint endpoint) {
+        final List<JsonNode> rows = membersAt(endpoint);
         return new MemberCensus(
                 rows.stream()
                         .map(row -> new MemberAnswer(

@@ -45,14 +45,19 @@ record Quorum(List<Member> members, boolean isCluster) {
         final Map<Integer, String> moved = operator.memberList().rows().stream()
                 .filter(row -> !row.host().isEmpty())
                 .collect(Collectors.toMap(MemberRow::member, MemberRow::host));
-        return new Quorum(
-                connection.censusIfKnown(moved).answers().stream()
-                        .map(each -> new Member(
-                                "member " + each.member(),
-                                nodesAt(moved.getOrDefault(each.member(), hostOf(each.endpoint())), nodes),
-                                each.isHeard()))
-                        .toList(),
-                true);
+        final List<Member> members = new ArrayList<>();
+        Map<Integer, String> tlsHosts = null;
+        for (final MemberAnswer each : connection.censusIfKnown(moved).answers()) {
+            Set<Integer> at = nodesAt(moved.getOrDefault(each.member(), hostOf(each.endpoint())), nodes);
+            if (at.isEmpty() && connection.isTls()) {
+                // Members often have a private network, and only their TLS listeners are on that of the nodes.
+                tlsHosts = tlsHosts == null ? connection.api().hosts() : tlsHosts;
+                final String host = tlsHosts.get(each.member());
+                at = host == null ? at : nodesAt(host, nodes);
+            }
+            members.add(new Member("member " + each.member(), at, each.isHeard()));
+        }
+        return new Quorum(List.copyOf(members), true);
     }
 
     private static String hostOf(final String endpoint) {
