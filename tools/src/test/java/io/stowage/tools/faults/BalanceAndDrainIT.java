@@ -111,13 +111,16 @@ class BalanceAndDrainIT {
         }
         fleet.process(leader).kill();
         final long killedAtMs = forecasts.nowMs();
+        // Counted on the disks, because the balance may end before this test has found the new leader.
+        final int received = segments(store).stream()
+                .skip(BlockStore.DISKS)
+                .mapToInt(Integer::intValue)
+                .sum();
+        assertThat(received).as("segments on the new rack when the leader died").isLessThan(DUE * 5 / 6);
         fleet.awaitLeaderOtherThan(leader);
         System.out.println(
                 "the leader was killed at " + killedAtMs + " ms, another led at " + forecasts.nowMs() + " ms");
         try (BlockingOperator operator = operator(fleet, clients)) {
-            assertThat(watchBalance(operator, forecasts))
-                    .as("progress after the election")
-                    .isLessThan(100);
             store.await(() -> watchBalance(operator, forecasts) == 100
                     ? ""
                     : operator.moves().balance().toString());
