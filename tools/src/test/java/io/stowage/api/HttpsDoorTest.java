@@ -354,16 +354,16 @@ class HttpsDoorTest {
 
     @Test
     void shouldKeepSnapshotsAndBackupsForOperators() {
-        final RawHttps door = connect();
+        final RawHttps client = connect();
 
         for (final String secret : List.of(manager, agent, DoorServer.bearer(secrets, Role.SERVICE_MANAGER))) {
             assertThat(List.of(
-                            door.postTo("/v1/cluster/snapshot", "", secret),
-                            door.postTo("/v1/cluster/backup", "", secret),
-                            door.get("/v1/cluster/backup?offset=0&position=0", secret)))
+                            client.postTo("/v1/cluster/snapshot", "", secret),
+                            client.postTo("/v1/cluster/backup", "", secret),
+                            client.get("/v1/cluster/backup?offset=0&position=0", secret)))
                     .allSatisfy(response -> assertThat(response.verdict()).isEqualTo("403 NOT_AUTHORISED"));
         }
-        assertThat(door.get("/v1/cluster/members", agent).status()).isEqualTo(403);
+        assertThat(client.get("/v1/cluster/members", agent).status()).isEqualTo(403);
     }
 
     @Test
