@@ -62,7 +62,7 @@
     <assertj.version>3.27.7</assertj.version>
     <axe-core.version>4.11.1</axe-core.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
-    <error-prone.version>2.52.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.3.1</jackson.version>
@@ -74,7 +74,7 @@
     <junit.version>6.1.3</junit.version>
     <lit-html.version>3.3.2</lit-html.version>
     <logback.version>1.6.10</logback.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <netty.version>4.2.22.Final</netty.version>
     <oshi.version>7.8.1</oshi.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>

@@ -111,7 +111,7 @@ final class Certificates implements AutoCloseable {
                 }
             }
         } catch (final SSLPeerUnverifiedException | NamingException none) {
-            return Set.of();
+            return EnumSet.noneOf(Role.class);
         }
         return roles;
     }

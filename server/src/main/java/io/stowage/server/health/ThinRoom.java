@@ -66,7 +66,7 @@ public record ThinRoom(
                         .ifPresent(found::add);
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static boolean holdsThin(final SpaceRow row) {

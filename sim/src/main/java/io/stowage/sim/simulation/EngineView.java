@@ -130,7 +130,7 @@ final class EngineView {
                     row.prefetched() - prioritized.prefetched());
             rows.add(new SpaceRow((int) row.chunk(), row.tier(), row.capacity(), row.allocated(), normal, prioritized));
         }
-        return rows;
+        return List.copyOf(rows);
     }
 
     /** The same, by chunk. */

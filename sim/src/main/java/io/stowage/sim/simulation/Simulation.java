@@ -302,23 +302,28 @@ public final class Simulation implements AutoCloseable {
     }
 
     private void onTaken(final long sessionId, final int templateId, final UnsafeBuffer buffer) {
-        if (templateId == ReportSpaceEndDecoder.TEMPLATE_ID) {
-            final ReportSpaceEndDecoder end =
-                    new ReportSpaceEndDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
-            final int em = (int) end.header().sender();
-            final long version = end.version();
-            hostile.stale().onReported(em, version);
-            ems.get(em - 1).onReportTaken(sessionId, version);
-        } else if (templateId == ConnectEmDecoder.TEMPLATE_ID) {
-            final CommandHeaderDecoder header =
-                    new CommandHeaderDecoder().wrap(buffer, MessageHeaderDecoder.ENCODED_LENGTH);
-            ems.get((int) header.sender() - 1).onKnown();
-        } else if (templateId == RemoveEmDecoder.TEMPLATE_ID) {
-            final RemoveEmDecoder removal =
-                    new RemoveEmDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
-            final int em = (int) removal.em();
-            hostile.stale().onForgotten(em);
-            ems.get(em - 1).onForgotten();
+        switch (templateId) {
+            case ReportSpaceEndDecoder.TEMPLATE_ID -> {
+                final ReportSpaceEndDecoder end =
+                        new ReportSpaceEndDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
+                final int em = (int) end.header().sender();
+                final long version = end.version();
+                hostile.stale().onReported(em, version);
+                ems.get(em - 1).onReportTaken(sessionId, version);
+            }
+            case ConnectEmDecoder.TEMPLATE_ID -> {
+                final CommandHeaderDecoder header =
+                        new CommandHeaderDecoder().wrap(buffer, MessageHeaderDecoder.ENCODED_LENGTH);
+                ems.get((int) header.sender() - 1).onKnown();
+            }
+            case RemoveEmDecoder.TEMPLATE_ID -> {
+                final RemoveEmDecoder removal =
+                        new RemoveEmDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder());
+                final int em = (int) removal.em();
+                hostile.stale().onForgotten(em);
+                ems.get(em - 1).onForgotten();
+            }
+            default -> {}
         }
     }
 

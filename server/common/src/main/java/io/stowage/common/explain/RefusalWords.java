@@ -161,7 +161,7 @@ public final class RefusalWords {
             if (!funnel.heldBack().isEmpty()) {
                 lines.add(MissingWords.heldBack(funnel.heldBack()));
             }
-            return lines;
+            return List.copyOf(lines);
         }
         final Extent last = item.extents().getLast();
         final long have = last.segments().size() - 1L;
@@ -185,7 +185,7 @@ public final class RefusalWords {
             lines.add((funnel.space() - funnel.spread())
                     + " with enough space are excluded, or share a host with a segment of the extent");
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static String unit(final Explanation explanation, final Extent extent) {

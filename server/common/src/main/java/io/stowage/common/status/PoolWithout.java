@@ -83,7 +83,7 @@ public final class PoolWithout {
                 }
             }
         }
-        return warnings;
+        return List.copyOf(warnings);
     }
 
     private String warning(final HeadroomRow room, final int widest, final String subject) {
