@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -128,15 +129,22 @@ final class ManySessions {
             }
             idle.idle(workCount);
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError(
-                        otherwise + ": " + chunks.stream().filter(Chunk::goesOn).count() + " of " + count);
+                throw new AssertionError(otherwise + ": " + progress());
             }
         }
+    }
+
+    private String progress() {
+        return chunks.stream().filter(Chunk::goesOn).count() + " of " + count + " were answered after the kill; states "
+                + chunks.stream().collect(Collectors.groupingBy(chunk -> chunk.client.state(), Collectors.counting()))
+                + "; last errors "
+                + chunks.stream().collect(Collectors.groupingBy(chunk -> chunk.lastError, Collectors.counting()));
     }
 
     /** A chunk, and what it heard since the kill. */
     private static final class Chunk implements ChunkListener, AutoCloseable {
         private final ChunkClient client;
+        private String lastError = "none";
         private boolean isHeard;
         private boolean isInterrupted;
         private int leaderChanges;
@@ -145,7 +153,9 @@ final class ManySessions {
         Chunk(final FaultClients clients, final String channel, final int index) {
             final int node = index / CHUNKS_PER_NODE;
             client = ChunkClient.asyncConnect(new ChunkClient.Context()
-                    .session(clients.session(channel, Role.CHUNK).incarnation(1))
+                    .session(clients.session(channel, Role.CHUNK)
+                            .incarnation(1)
+                            .errorHandler(error -> lastError = String.valueOf(error.getMessage())))
                     .registration(new ChunkRegistration(
                             "node-" + node,
                             "10.0." + (node >> 8) + '.' + (node & 0xFF),
