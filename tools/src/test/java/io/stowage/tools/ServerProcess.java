@@ -99,7 +99,7 @@ public final class ServerProcess implements AutoCloseable {
     public int awaitExit() {
         try {
             if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new AssertionError("did not end:\n" + String.join("\n", seen));
+                throw new AssertionError("did not end:\n" + String.join("\n", said()));
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -94,6 +94,7 @@ class BalanceAndDrainIT {
             throws IOException {
         final Forecasts forecasts;
         final int leader;
+        final long killedAtMs;
         try (BlockingOperator operator = operator(fleet, clients)) {
             operator.command(() -> operator.client().pauseRebalance(true)).orThrow();
             operator.configure(ConfigKey.MOVE_SLOTS_PER_CHUNK, 1).orThrow();
@@ -106,17 +107,18 @@ class BalanceAndDrainIT {
             store.await(() -> operator.status().healthy() == store.daemons.size() ? "" : "the rack is not healthy");
             operator.command(() -> operator.client().pauseRebalance(false)).orThrow();
             forecasts = new Forecasts("balance");
-            store.await(() -> watchBalance(operator, forecasts) >= 40 ? "" : "little has moved");
+            // Counted on the disks, because the progress that the leader shows is as old as the last report.
+            store.await(() -> {
+                watchBalance(operator, forecasts);
+                return received(store) >= DUE / 3 ? "" : "little has moved";
+            });
             leader = operator.leaderMember();
+            fleet.process(leader).kill();
+            killedAtMs = forecasts.nowMs();
+            assertThat(received(store))
+                    .as("segments on the new rack when the leader died")
+                    .isLessThan(DUE * 5 / 6);
         }
-        fleet.process(leader).kill();
-        final long killedAtMs = forecasts.nowMs();
-        // Counted on the disks, because the balance may end before this test has found the new leader.
-        final int received = segments(store).stream()
-                .skip(BlockStore.DISKS)
-                .mapToInt(Integer::intValue)
-                .sum();
-        assertThat(received).as("segments on the new rack when the leader died").isLessThan(DUE * 5 / 6);
         fleet.awaitLeaderOtherThan(leader);
         System.out.println(
                 "the leader was killed at " + killedAtMs + " ms, another led at " + forecasts.nowMs() + " ms");
@@ -187,6 +189,14 @@ class BalanceAndDrainIT {
 
     private static BlockingOperator operator(final MemberFleet fleet, final FaultClients clients) {
         return BlockingOperator.connect(clients.session(fleet.channel(), Role.OPERATOR), FaultClients.TIMEOUT_NS);
+    }
+
+    /** The segments on the new rack. */
+    private static int received(final BlockStore store) {
+        return segments(store).stream()
+                .skip(BlockStore.DISKS)
+                .mapToInt(Integer::intValue)
+                .sum();
     }
 
     private static List<Integer> segments(final BlockStore store) {
