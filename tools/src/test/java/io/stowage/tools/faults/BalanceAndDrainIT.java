@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rack joins a filled block store on a cluster, whose leader is killed while it balances; then three nodes are drained. Volumes are written all the time. */
+/** Three nodes join a filled block store on a cluster, whose leader is killed while it balances; then three others are drained. Volumes are written all the time. */
 @Tag("long")
 class BalanceAndDrainIT {
     private static final int THICK_EXTENTS = 64;
     private static final int THIN_EXTENTS = 32;
 
-    /** A third of the disks are new, or leave: one replica of each extent has to move. */
+    /** A third of the disks are new, or leave: a third of the segments has to move. */
     private static final int DUE = THICK_EXTENTS + THIN_EXTENTS;
 
     /** With one slot a chunk, each part takes some times as long as an election. */
@@ -101,22 +101,20 @@ class BalanceAndDrainIT {
             operator.configure(ConfigKey.BALANCE_PERIOD_MS, 3_000).orThrow();
             operator.configure(ConfigKey.TOPOLOGY_STABLE_MS, 3_000).orThrow();
             operator.configure(ConfigKey.COPY_DEADLINE_MS, 10_000).orThrow();
+            // In the same rack: spread repair, not balance, would fill another.
             for (int i = 0; i < 3; i++) {
-                store.addNode("rack-2");
+                store.addNode();
             }
-            store.await(() -> operator.status().healthy() == store.daemons.size() ? "" : "the rack is not healthy");
+            store.await(() -> operator.status().healthy() == store.daemons.size() ? "" : "the new nodes are not healthy");
             operator.command(() -> operator.client().pauseRebalance(false)).orThrow();
             forecasts = new Forecasts("balance");
-            // Counted on the disks, because the progress that the leader shows is as old as the last report.
-            store.await(() -> {
-                watchBalance(operator, forecasts);
-                return received(store) >= DUE / 3 ? "" : "little has moved";
-            });
+            store.await(() -> watchBalance(operator, forecasts) >= 40 ? "" : "little has moved");
             leader = operator.leaderMember();
             fleet.process(leader).kill();
             killedAtMs = forecasts.nowMs();
+            // Counted on the disks, because the balance may end before this test has found the new leader.
             assertThat(received(store))
-                    .as("segments on the new rack when the leader died")
+                    .as("segments on the new nodes when the leader died")
                     .isLessThan(DUE * 5 / 6);
         }
         fleet.awaitLeaderOtherThan(leader);
@@ -158,6 +156,8 @@ class BalanceAndDrainIT {
         final int due =
                 segments(store).stream().limit(3).mapToInt(Integer::intValue).sum();
         try (BlockingOperator operator = operator(fleet, clients)) {
+            // Balance would even out what the drain leaves, and may choose a segment that has just arrived.
+            operator.command(() -> operator.client().pauseRebalance(true)).orThrow();
             assertThat(operator.moves().drain(leaving)).singleElement().matches(DrainRow::feasible);
             final Forecasts forecasts = new Forecasts("drain");
             operator.command(() -> operator.client().removeChunks(leaving)).orThrow();
@@ -191,7 +191,7 @@ class BalanceAndDrainIT {
         return BlockingOperator.connect(clients.session(fleet.channel(), Role.OPERATOR), FaultClients.TIMEOUT_NS);
     }
 
-    /** The segments on the new rack. */
+    /** The segments on the new nodes. */
     private static int received(final BlockStore store) {
         return segments(store).stream()
                 .skip(BlockStore.DISKS)
