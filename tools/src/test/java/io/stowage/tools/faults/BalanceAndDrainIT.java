@@ -105,7 +105,7 @@ class BalanceAndDrainIT {
             for (int i = 0; i < 3; i++) {
                 store.addNode();
             }
-            store.await(() -> operator.status().healthy() == store.daemons.size() ? "" : "the new nodes are not healthy");
+            store.await(() -> operator.status().healthy() == store.daemons.size() ? "" : "a node is not healthy");
             operator.command(() -> operator.client().pauseRebalance(false)).orThrow();
             forecasts = new Forecasts("balance");
             store.await(() -> watchBalance(operator, forecasts) >= 40 ? "" : "little has moved");
