@@ -35,9 +35,9 @@ record AdoptedConfiguration(
             Key.MEDIA_EMBEDDED_DRIVER,
             Key.CLUSTER_NODE);
 
-    /** For a standalone server. */
+    /** For a standalone server. It inherits the old member's certificate and clients, so its TLS listener stays on that member's host. */
     Map<Key, String> ofServer() {
-        return wasCluster ? moved("localhost", false, 0) : unmoved();
+        return wasCluster ? moved("localhost", oldHost(), false, 0) : unmoved();
     }
 
     /** For one of the members. */
@@ -47,7 +47,7 @@ record AdoptedConfiguration(
         }
         final boolean isHostShared = all.without(member.id()).members().stream()
                 .anyMatch(other -> other.host().equalsIgnoreCase(member.host()));
-        final Map<Key, String> values = moved(member.host(), isHostShared, portShift(all, member));
+        final Map<Key, String> values = moved(member.host(), member.host(), isHostShared, portShift(all, member));
         // Agents that read this file must not all register as the old machine.
         values.remove(Key.AGENT_DATA_IP);
         values.remove(Key.AGENT_NODE_NAME);
@@ -86,11 +86,12 @@ record AdoptedConfiguration(
         return values;
     }
 
-    private Map<Key, String> moved(final String host, final boolean isHostShared, final int portShift) {
+    private Map<Key, String> moved(
+            final String host, final String tlsHost, final boolean isHostShared, final int portShift) {
         final Map<Key, String> values = unmoved();
         values.keySet().removeAll(OF_THE_PLACE);
         values.computeIfPresent(Key.ADMIN_ENDPOINT, (_, _) -> AdminEndpoint.movedTo(old, host, isHostShared));
-        values.computeIfPresent(Key.TLS_ENDPOINT, (_, told) -> told.isBlank() ? told : tlsAt(told, host, portShift));
+        values.computeIfPresent(Key.TLS_ENDPOINT, (_, told) -> told.isBlank() ? told : tlsAt(told, tlsHost, portShift));
         return withConnect(values);
     }
 

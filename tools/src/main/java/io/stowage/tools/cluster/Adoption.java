@@ -134,16 +134,21 @@ final class Adoption {
                 lines.add("Copy each to its machine (secrets: mode 600), and start it there: stowage serve --dir DIR");
             } else {
                 lines.add("Start it: stowage serve --dir " + directories.getFirst());
-                lines.add("It will listen on " + endpoint() + " (server.endpoint in its stowage.conf).");
+                lines.addAll(listeners());
                 lines.add("Options of the old command line, such as --port, are not stored: pass them again.");
             }
             return lines;
         }
 
-        private String endpoint() {
-            final String endpoint = Settings.load(directories.getFirst().resolve(Settings.FILE), Map.of())
-                    .string(Key.SERVER_ENDPOINT);
-            return endpoint.isEmpty() ? "shared memory only" : endpoint;
+        private List<String> listeners() {
+            final Settings written = Settings.load(directories.getFirst().resolve(Settings.FILE), Map.of());
+            final String endpoint = written.string(Key.SERVER_ENDPOINT);
+            final String tls = written.string(Key.TLS_ENDPOINT);
+            final String aeron = "It will listen on " + (endpoint.isEmpty() ? "shared memory only" : endpoint)
+                    + " (server.endpoint in its stowage.conf).";
+            return tls.isBlank()
+                    ? List.of(aeron)
+                    : List.of(aeron, "Its TLS listener will be " + tls + " (tls.endpoint).");
         }
     }
 

@@ -51,6 +51,19 @@ class AdoptedConfigurationTest {
     }
 
     @Test
+    void shouldHaveASingleServerListenWhereItsClientsConnect() throws IOException {
+        final Settings old = settings("""
+                cluster { members = "%s", member = 2 }
+                tls.endpoint = "gamma:5709"
+                client.connect = "tls:alpha:5709,beta:5709,gamma:5709"
+                """.formatted(THREE));
+
+        assertThat(new AdoptedConfiguration(old, true, null).ofServer())
+                .containsEntry(Key.TLS_ENDPOINT, "gamma:5709")
+                .containsEntry(Key.CLIENT_CONNECT, "tls:gamma:5709");
+    }
+
+    @Test
     void shouldCopyOldCertificatesAndIssueThoseOfNewHosts() throws CertificateParsingException {
         final Path files = scratch.resolve("files");
         Cli.run("init", "--tls", "--members", THREE, "--dir", files.toString()).text();
