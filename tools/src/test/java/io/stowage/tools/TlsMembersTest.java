@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What three members with TLS report about their credentials, and what one answers without a majority. */
 @Tag("slow")
@@ -44,6 +45,10 @@ import org.junit.jupiter.api.io.TempDir;
 class TlsMembersTest {
     private static final int MEMBERS = 3;
     private static final int PORTS_APART = 10;
+
+    /** The end of the TLS handshake, the connect request, and the response to the challenge. */
+    private static final int HANDSHAKE_RECORDS = 3;
+
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(Long.getLong("tests.patience", 120));
 
     private final List<ClusterMember> members = new ArrayList<>();
@@ -114,6 +119,24 @@ class TlsMembersTest {
         members.set(id, launch(id));
         awaitHealth(
                 id, health -> health.contains("NO_CHUNKS") && !health.matches("(?s).*(CERTIFICATE_ENDS|CA_EXPIRES).*"));
+    }
+
+    /** The old leader closes its TLS connections as it leaves, sometimes before it has sent its reply. */
+    @Test
+    void shouldReportALeadershipTransferWhoseReplyIsLost() throws IOException {
+        final int from = leader();
+        try (Relay relay = new Relay(tlsPort(from))) {
+            relay.loseAnswersAfter(HANDSHAKE_RECORDS);
+            final String connect = "tls:localhost:%d,localhost:%d,localhost:%d"
+                    .formatted(relay.port(), tlsPort((from + 1) % MEMBERS), tlsPort((from + 2) % MEMBERS));
+
+            final JsonNode transfer = run(
+                            0, "cluster", "transfer-leader", "--json", "--connect", connect, "--timeout", "30")
+                    .json();
+
+            assertThat(transfer.get("from").intValue()).isEqualTo(from);
+            assertThat(transfer.get("to").intValue()).isNotEqualTo(from).isEqualTo(leader());
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.connect.ClientCommand;
 import io.stowage.tools.connect.OptionFigures;
 import java.util.concurrent.TimeUnit;
+import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.IdleStrategy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -53,8 +54,8 @@ final class ClusterTransferLeader extends ClientCommand {
                             + " cluster:0=HOST:PORT,1=HOST:PORT,2=HOST:PORT");
         }
         final long begunNs = System.nanoTime();
-        ask(operator, from);
-        final int to = awaitAnother(operator, from, begunNs);
+        final boolean isConfirmed = ask(operator, from);
+        final int to = awaitAnother(operator, from, begunNs, isConfirmed);
         final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNs);
         terminal()
                 .line(
@@ -65,28 +66,34 @@ final class ClusterTransferLeader extends ClientCommand {
         return ExitCode.OK;
     }
 
-    private static void ask(final BlockingOperator operator, final int from) {
+    /** False if the request was sent and its reply was lost, as when the leader closes its connections first. */
+    private static boolean ask(final BlockingOperator operator, final int from) {
+        final MutableLong correlationId = new MutableLong();
         final Outcome answer;
         try {
-            answer = operator.command(() -> operator.client().handOver(from));
+            answer = operator.command(() -> {
+                correlationId.set(operator.client().handOver(from));
+                return correlationId.get();
+            });
         } catch (final StowageException noAnswer) {
-            // It may have gone with the leader, which is what was asked for.
-            if (operator.leaderMember() == from) {
+            if (correlationId.get() <= 0 && operator.leaderMember() == from) {
                 throw noAnswer;
             }
-            return;
+            return false;
         }
         if (!answer.isOk()) {
             throw new ToolException("member " + from + " remains the leader, " + answer.text());
         }
+        return true;
     }
 
-    private int awaitAnother(final BlockingOperator operator, final int from, final long begunNs) {
+    private int awaitAnother(
+            final BlockingOperator operator, final int from, final long begunNs, final boolean isConfirmed) {
         final IdleStrategy idle = IdleStrategyKind.BACKOFF.create();
         while (operator.leaderMember() == from) {
             if (System.nanoTime() - begunNs > TimeUnit.SECONDS.toNanos(waitSeconds)) {
-                throw new ToolException("member " + from + " stepped down, but no new leader was seen within "
-                        + waitSeconds + " s; check 'stowage cluster status'");
+                throw new ToolException("member " + from + (isConfirmed ? " stepped down, but" : " did not reply, and")
+                        + " no new leader was seen within " + waitSeconds + " s; check 'stowage cluster status'");
             }
             idle.idle(operator.poll());
         }

@@ -11,6 +11,7 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.faults.Authority;
 import io.stowage.faults.FreePorts;
 import io.stowage.tools.Cli;
+import io.stowage.tools.Relay;
 import io.stowage.tools.ServerProcess;
 import io.stowage.tools.faults.ExtentManagerTrial;
 import java.io.IOException;

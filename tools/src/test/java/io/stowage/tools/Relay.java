@@ -1,0 +1,99 @@
+package io.stowage.tools;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Forwards TLS connections to a loopback port, and can cut or lose answers. */
+public final class Relay implements AutoCloseable {
+    private static final int RECORD_HEADER_LENGTH = 5;
+    private static final int ENCRYPTED_RECORD = 23;
+
+    private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+    private final AtomicInteger cutLength = new AtomicInteger(Integer.MAX_VALUE);
+    private volatile int answeredRecords = Integer.MAX_VALUE;
+
+    public Relay(final int serverPort) throws IOException {
+        Thread.ofVirtual().start(() -> {
+            while (!listener.isClosed()) {
+                try {
+                    connect(listener.accept(), serverPort);
+                } catch (final IOException closedOrRefused) {
+                    // The client tries again.
+                }
+            }
+        });
+    }
+
+    public int port() {
+        return listener.getLocalPort();
+    }
+
+    /** Of the next answer of at least this length only the first half arrives. */
+    public void cutAnswerOf(final int length) {
+        cutLength.set(length);
+    }
+
+    /** Once a client has sent more than this many encrypted records, its answers are lost. */
+    public void loseAnswersAfter(final int records) {
+        answeredRecords = records;
+    }
+
+    private void connect(final Socket client, final int serverPort) throws IOException {
+        final Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
+        final AtomicInteger records = new AtomicInteger();
+        Thread.ofVirtual().start(() -> passRequests(client, server, records));
+        Thread.ofVirtual().start(() -> passAnswers(server, client, records));
+    }
+
+    private static void passRequests(final Socket from, final Socket to, final AtomicInteger records) {
+        try (from;
+                to) {
+            to.setTcpNoDelay(true);
+            final DataInputStream input = new DataInputStream(from.getInputStream());
+            final byte[] header = new byte[RECORD_HEADER_LENGTH];
+            while (!from.isClosed()) {
+                input.readFully(header);
+                if (header[0] == ENCRYPTED_RECORD) {
+                    records.incrementAndGet();
+                }
+                to.getOutputStream().write(header);
+                to.getOutputStream()
+                        .write(input.readNBytes(ByteBuffer.wrap(header).getChar(3)));
+            }
+        } catch (final IOException ended) {
+            // Both ends are closed now.
+        }
+    }
+
+    private void passAnswers(final Socket from, final Socket to, final AtomicInteger records) {
+        try (from;
+                to) {
+            to.setTcpNoDelay(true);
+            final byte[] bytes = new byte[64 << 10];
+            for (int count = from.getInputStream().read(bytes);
+                    count > 0;
+                    count = from.getInputStream().read(bytes)) {
+                if (count >= cutLength.get()) {
+                    cutLength.set(Integer.MAX_VALUE);
+                    to.getOutputStream().write(bytes, 0, count / 2);
+                    return;
+                }
+                if (records.get() <= answeredRecords) {
+                    to.getOutputStream().write(bytes, 0, count);
+                }
+            }
+        } catch (final IOException ended) {
+            // Both ends are closed now.
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+    }
+}
