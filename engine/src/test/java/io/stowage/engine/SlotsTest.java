@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class SlotsTest {
     private static final int EM = 1;
     private static final int OTHER_EM = 2;
-    private static final int MISSING = 99;
+    private static final int MISSING = 999;
 
     /** The first one: the time. */
     private static final long FIRST = 1_000_000;
@@ -125,6 +125,47 @@ class SlotsTest {
         assertThat(recover(EM, 0, 3, 1, 4)).isEqualTo(new Moved(ResultCode.NO_SLOT, 0, 0, 0));
         assertThat(fixture.space(2).allocated()).isEqualTo(2 * EXTENT);
         assertThat(recover(EM, 0, 3, 1, 2).result()).isEqualTo(ResultCode.OK);
+    }
+
+    @Test
+    void shouldFindTheOnlyChunkForALargeSegmentAlthoughOthersHaveMoreFreeSlots() {
+        final int large = addOneLargeChunkAmongMany();
+        recover(EM, 0, large);
+
+        final Moved moved = recoverLargeSegment();
+
+        assertThat(moved.result()).isEqualTo(ResultCode.OK);
+        assertThat(moved.destination()).isEqualTo(large);
+    }
+
+    @Test
+    void shouldWaitForASlotOfTheOnlyChunkForALargeSegment() {
+        final int large = addOneLargeChunkAmongMany();
+        final Moved first = recover(EM, 0, large);
+        recover(EM, 0, large);
+
+        assertThat(recoverLargeSegment().result()).isEqualTo(ResultCode.NO_SLOT);
+
+        end(EM, 0, first.number(), first.number());
+        assertThat(told).contains(new Told(OTHER_EM, large));
+        assertThat(recoverLargeSegment().destination()).isEqualTo(large);
+    }
+
+    /** So many that random draws miss the large one. */
+    private int addOneLargeChunkAmongMany() {
+        for (int i = 5; i < MISSING - 1; i++) {
+            fixture.healthyChunk(i, 100 * GIB);
+        }
+        return fixture.healthyChunk(MISSING - 1, 200 * GIB);
+    }
+
+    private Moved recoverLargeSegment() {
+        return reserve(
+                OTHER_EM,
+                1,
+                MISSING,
+                item -> item.replicas((short) 2).segmentBytes(110 * GIB),
+                () -> request.source(1));
     }
 
     @Test

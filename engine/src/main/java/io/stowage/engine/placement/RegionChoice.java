@@ -7,7 +7,9 @@ import io.stowage.engine.candidate.FreeSlots;
 import io.stowage.engine.candidate.RoomIndex;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
@@ -22,6 +24,7 @@ public final class RegionChoice {
     /** Draws for a segment that may not be taken where it is drawn: for want of a slot, or because it is larger than an extent. */
     static final int UNSURE_DRAWS = 8;
 
+    private final ClusterTable cluster;
     private final ConfigTable config;
     private final ChunkTable chunks;
     private final SpaceLimits limits;
@@ -44,6 +47,7 @@ public final class RegionChoice {
     private double bestLoad;
 
     RegionChoice(final Tables tables, final CandidateIndex index, final Region region, final Load load) {
+        cluster = tables.cluster;
         config = tables.config;
         chunks = tables.chunks;
         limits = tables.limits;
@@ -224,7 +228,21 @@ public final class RegionChoice {
                 region.exclude(freest, freest + 1);
             }
         }
+        if (isOversize && best == RowTable.NONE && fullCount == 0 && cluster.level() >= RulesLevel.V0_4) {
+            considerRoomiestWithSlot(view, belowHighWater);
+        }
         lacksSlot = best == RowTable.NONE && fullCount > 0;
+    }
+
+    /** The chunks tried so far were all too small, which says nothing about the others. */
+    private void considerRoomiestWithSlot(final int view, final boolean belowHighWater) {
+        rooms.open(view);
+        final int roomiest = region.roomiest(rooms.rooms(), view);
+        if (roomiest != RowTable.NONE
+                && takesOversize(order.chunk(roomiest), belowHighWater)
+                && hasSlot(order.chunk(roomiest))) {
+            consider(roomiest);
+        }
     }
 
     private void noteFull(final int chunk) {

@@ -46,6 +46,7 @@ public final class RulesLevel {
      * spread decide among critical hosts. A reported extent width counts although it was never granted.
      * A failing disk is emptied wherever the spread allows, and the health budget limits how many are at once. I/O errors count, a missing measurement does not.
      * Targets respect every width in use, and balance learns from refusals which it cannot reach. Full chunks free space for a drain, whose feasibility may be unknown.
+     * A reposition of a segment larger than an extent finds any chunk with enough free space.
      * Reports may count prefetched placements, as a term of their own.
      * The service manager registers nodes and sets maintenance, and is notified of maintenance and of a stable topology.
      */
