@@ -12,8 +12,10 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.ReportChecksum;
 import io.stowage.codecs.wire.SpaceRowsWriter;
+import io.stowage.engine.EngineFixture.Row;
 import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.engine.state.SpaceClass;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The prefetched term and the allowance, for clients other than the keeper. */
 class PrefetchTest {
     private static final int THICK = 0;
+    private static final int THIN = SpaceClass.thinned(THICK);
 
     private static EngineFixture fixture(final int level, final long... extentsByChunk) {
         final EngineFixture fixture = new EngineFixture(level);
@@ -77,6 +80,26 @@ class PrefetchTest {
 
             assertThat(fixture.space(1).allocated()).isEqualTo(result == ResultCode.OK ? bytes : 0);
             fixture.engine.verify();
+        }
+    }
+
+    /** One thin segment is deleted and a thick one becomes thin, so the thin row keeps its size. */
+    @Test
+    void shouldCountASegmentMadeThinAlthoughTheStockGrowsWithoutAReservation() {
+        try (EngineFixture fixture = fixture(RulesLevel.NEWEST, 100)) {
+            fixture.report(1, 1, new Row(1, Provision.THICK, 1, EXTENT), new Row(1, Provision.THIN, 1, EXTENT));
+            final long unmeasured = fixture.space(1).allocated() - EXTENT;
+
+            fixture.reportBegin(1, 2);
+            final SpaceRowsWriter rows = fixture.local.reportRows(fixture.em(1, 1), 2);
+            final long checksum = rows.row(1, THIN, 1, EXTENT, 0, 0) + ReportChecksum.ofPrefetched(1, THIN, 1, EXTENT);
+            rows.prefetched(1, EXTENT);
+            fixture.local.submit(rows.encodedLength());
+
+            assertThat(fixture.reportEnd(1, 2, 1, checksum)).isEqualTo(ResultCode.OK);
+            assertThat(fixture.space(1).allocated())
+                    .as("the segment made thin and the stock")
+                    .isEqualTo(unmeasured + 2 * EXTENT);
         }
     }
 

@@ -102,13 +102,15 @@ public final class Reports implements Reservations.Dropped {
         }
         countThickGone(em);
         reservations.dropBelow(em, version, this);
-        settleThickGone(em);
+        for (int row = ems.firstSpaceRow(em); row != RowTable.NONE; row = rows.next(row)) {
+            replace(row, rows.staged(row));
+        }
+        clearThickGone(em);
         int inForce = 0;
         long reportedBytes = 0;
         int row = ems.firstSpaceRow(em);
         while (row != RowTable.NONE) {
             final int next = rows.next(row);
-            replace(row, rows.staged(row));
             if (rows.isInForce(row)) {
                 inForce++;
                 widths.held(chunks.pool(rows.chunk(row)), SpaceClass.tier(rows.spaceClass(row)));
@@ -154,14 +156,7 @@ public final class Reports implements Reservations.Dropped {
         }
     }
 
-    /** Whatever may have been made thin waits at its thin row, like the reservations that are dropped. */
-    private void settleThickGone(final int em) {
-        for (int row = ems.firstSpaceRow(em); row != RowTable.NONE; row = rows.next(row)) {
-            if (SpaceClass.isThin(rows.spaceClass(row)) && rows.staged(row) != RowTable.NONE) {
-                final long thinBytes = staged.bytes(rows.staged(row));
-                rows.addDropped(row, thickGone.madeThin(rows.chunk(row), rows.spaceClass(row), thinBytes), 0);
-            }
-        }
+    private void clearThickGone(final int em) {
         for (int row = ems.firstSpaceRow(em); row != RowTable.NONE; row = rows.next(row)) {
             thickGone.clear(rows.chunk(row), rows.spaceClass(row));
         }
@@ -176,6 +171,9 @@ public final class Reports implements Reservations.Dropped {
         final long rxEnded = Math.max(0, rows.rxBytes(row) + rows.droppedRx(row) - rxBytes);
         final long prefetched = stays ? staged.prefetchedBytes(stagedRow) : 0;
         final long prefetchedGrowth = prefetched - rows.prefetchedBytes(row);
+        final long madeThin = SpaceClass.isThin(rows.spaceClass(row))
+                ? thickGone.madeThin(rows.chunk(row), rows.spaceClass(row), bytes)
+                : 0;
         if (!rows.isInForce(row)) {
             chunks.addSpaceRows(rows.chunk(row), 1);
         }
@@ -188,7 +186,7 @@ public final class Reports implements Reservations.Dropped {
                 rows.spaceClass(row),
                 bytes - rows.bytes(row),
                 rxBytes - rows.rxBytes(row),
-                Math.max(0, rows.dropped(row) - prefetchedGrowth) + rxEnded);
+                Math.max(0, rows.dropped(row) - prefetchedGrowth) + rxEnded + madeThin);
         settlement.prefetched(rows.chunk(row), rows.spaceClass(row), prefetchedGrowth);
         rows.prefetched(row, prefetched, stays ? staged.prefetchedSegments(stagedRow) : 0);
         rows.inForce(row, bytes, rxBytes, segments, rxSegments);
@@ -204,7 +202,7 @@ public final class Reports implements Reservations.Dropped {
         reports.place(em, 0);
         takenChanges.forget(em);
         reservations.dropBelow(em, Long.MAX_VALUE, this);
-        settleThickGone(em);
+        clearThickGone(em);
         int row = ems.firstSpaceRow(em);
         while (row != RowTable.NONE) {
             final int next = rows.next(row);
