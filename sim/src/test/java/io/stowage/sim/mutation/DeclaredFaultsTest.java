@@ -16,9 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every fault still means what it meant when it was declared; a few of them are run. */
+/** Every fault still means what it meant when it was declared. The ordinary build runs a few of them, and the long tests run all. */
 class DeclaredFaultsTest {
     private static final int STEPS = 600;
+
+    /** Enough virtual time for a slow disk to lose its score. */
+    private static final int FULL_STEPS = 4_000;
 
     static Stream<String> names() {
         return MutationCheck.faults().stream().map(Fault::name);
@@ -67,6 +70,21 @@ class DeclaredFaultsTest {
                 .allSatisfy(result ->
                         assertThat(alone(result)).isEqualTo(result.fault().law().name()));
         assertThat(told).isEqualTo(results);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldFindEveryFaultOutsideSafety() {
+        // given
+        final List<Fault> faults = MutationCheck.faults().stream()
+                .filter(fault -> !fault.law().isOfSafety())
+                .toList();
+
+        // when
+        final List<MutationResult> results = new MutationCheck(200, FULL_STEPS).run(faults, _ -> {});
+
+        // then
+        assertThat(results).filteredOn(result -> !result.found()).isEmpty();
     }
 
     @ParameterizedTest

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Keeps the list in {@code docs/internals/simulation-faults.md} equal to the declared faults. To regenerate it:
- * {@code ./mvnw -pl sim test -Dtest=FaultPageTest -Dstowage.docs.update=true}. The result of the last full run is entered by hand.
+ * {@code ./mvnw -pl sim test -Dtest=FaultPageTest -Dstowage.docs.update=true}.
  */
 class FaultPageTest {
     private static final Path PAGE = Path.of("..", "docs", "internals", "simulation-faults.md");
@@ -33,15 +33,6 @@ class FaultPageTest {
         assertThat(Files.readString(PAGE))
                 .as("docs/internals/simulation-faults.md is out of date; see the comment of this test")
                 .isEqualTo(expected);
-    }
-
-    @Test
-    void shouldReportARunOfAllDeclaredFaults() throws IOException {
-        final int count = MutationCheck.faults().size();
-
-        assertThat(Files.readString(PAGE))
-                .as("the number of faults has changed; run 'stowage sim --mutations' and update the page")
-                .contains("Each of the " + count + " faults was found in its last run.");
     }
 
     private static String list() {
