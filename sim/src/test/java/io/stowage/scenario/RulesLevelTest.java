@@ -67,11 +67,11 @@ class RulesLevelTest {
     }
 
     /**
-     * What the simulator of a released version gave its engine: of 0.2 with many refusals for the rebuild headroom, of 0.3 with moves. Zipped: the state hash at the end, then each entry's position, time,
-     * session, length and frame.
+     * What the simulator of a released version gave its engine: of 0.2 with many refusals for the rebuild headroom, of 0.3 with moves, of 0.4
+     * with spread reports, stop checks and tiers. Zipped: the state hash at the end, then each entry's position, time, session, length and frame.
      */
     @ParameterizedTest
-    @CsvSource({"2, 19", "2, 34", "2, 44", "3, 1", "3, 2", "3, 3"})
+    @CsvSource({"2, 19", "2, 34", "2, 44", "3, 1", "3, 2", "3, 3", "4, 1", "4, 2", "4, 3"})
     void shouldDecideAsAReleasedVersionAtItsLevel(final int level, final int seed) throws IOException {
         // given
         final String version = RulesLevel.releaseText(RulesLevel.release(level));

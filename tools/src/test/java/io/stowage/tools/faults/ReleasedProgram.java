@@ -17,7 +17,8 @@ import org.agrona.IoUtil;
 enum ReleasedProgram {
     V0_1("6666006c46702a31cff28a52762720bac1f380bb"),
     V0_2("6e981c71288065510f699dfd6cb4de6cf2fae8e8"),
-    V0_3("37412999a3ac6b7cacc0b656798be9c31c070e86");
+    V0_3("37412999a3ac6b7cacc0b656798be9c31c070e86"),
+    V0_4("abe19ea5cddb575bd8656f817968929c8a4d0aa8");
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
