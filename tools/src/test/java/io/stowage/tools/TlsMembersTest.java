@@ -71,7 +71,7 @@ class TlsMembersTest {
             copy(authority.ca(), id, "ca.crt");
             members.add(launch(id));
         }
-        await(() -> overTls("status").out(), status -> status.contains("features  level 4"));
+        await(() -> overTls("status").out(), status -> status.contains("features  level 5"));
     }
 
     @AfterEach

@@ -52,10 +52,13 @@ public final class RulesLevel {
      */
     public static final int V0_4 = 4;
 
-    /** The newest level that this program knows. */
-    public static final int NEWEST = V0_4;
+    /** Version 0.5. */
+    public static final int V0_5 = 5;
 
-    private static final int[] RELEASES = {version(0, 1), version(0, 2), version(0, 3), version(0, 4)};
+    /** The newest level that this program knows. */
+    public static final int NEWEST = V0_5;
+
+    private static final int[] RELEASES = {version(0, 1), version(0, 2), version(0, 3), version(0, 4), version(0, 5)};
 
     private RulesLevel() {}
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Programs that were built on a released version keep working. {@code NEW_RELEASE=0.4} in the environment first writes down what
+ * Programs that were built on a released version keep working. {@code NEW_RELEASE=0.5} in the environment first writes down what
  * the present code promises, as a release of that name.
  */
 @Timeout(300)
