@@ -27,7 +27,7 @@ class ServerSettingsTest {
                 .contains("session.max-sessions=4096")
                 .contains("secrets=none")
                 .contains("endpoint=localhost:5707")
-                .contains("journal.sync=PROCESS");
+                .contains("journal.sync=BATCH");
     }
 
     /** So that tools find the server of a directory by whatever path it was named. */

@@ -2,6 +2,7 @@ package io.stowage.bench.daemons;
 
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.session.SecretsFile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -29,6 +30,7 @@ final class FleetMemberProgram {
                         .directory(Path.of(args[0]))
                         .clusterId(CLUSTER)
                         .members(args[1])
+                        .syncLevel(SyncLevel.PROCESS)
                         .secrets(SecretsFile.read(Path.of(args[3])))
                         .memberId(id));
                 BufferedReader questions =

@@ -2,6 +2,7 @@ package io.stowage.bench.daemons;
 
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.server.StandaloneServer;
+import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.session.SecretsFile;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,11 +20,13 @@ final class ServerProgram {
         final PrintStream answers = System.out;
         // Whatever a library prints must not be taken for an answer.
         System.setOut(System.err);
-        try (StandaloneServer server = StandaloneServer.launch(new StandaloneServer.Context()
-                        .directory(Path.of(args[0]))
-                        .endpoint(args[1])
-                        .secrets(SecretsFile.read(Path.of(args[3])))
-                        .datagramPort(Integer.parseInt(args[2])));
+        final StandaloneServer.Context context = new StandaloneServer.Context()
+                .directory(Path.of(args[0]))
+                .endpoint(args[1])
+                .secrets(SecretsFile.read(Path.of(args[3])))
+                .datagramPort(Integer.parseInt(args[2]));
+        context.journal().syncLevel(SyncLevel.PROCESS);
+        try (StandaloneServer server = StandaloneServer.launch(context);
                 BufferedReader questions =
                         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
             answers.println(server.datagramPort());

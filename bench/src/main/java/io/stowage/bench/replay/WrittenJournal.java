@@ -8,6 +8,7 @@ import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
+import io.stowage.server.journal.SyncLevel;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
@@ -23,7 +24,8 @@ record WrittenJournal(long commands, long stateHash) {
     private static final long EXTENT_BYTES = 256L << 20;
 
     static WrittenJournal write(final Path directory, final FleetShape shape, final Mix mix, final int commands) {
-        try (Journal journal = Journal.open(new Journal.Context().directory(directory))) {
+        try (Journal journal =
+                Journal.open(new Journal.Context().directory(directory).syncLevel(SyncLevel.PROCESS))) {
             final Batches batches = new Batches(journal.appender());
             try (LocalEngine local = BenchFleet.start(shape.limits(), SEED, batches)) {
                 work(local, shape, mix, commands);

@@ -168,7 +168,7 @@ public enum Key {
 
     JOURNAL_SYNC(
             "journal.sync",
-            oneOf(SyncLevel.PROCESS),
+            oneOf(SyncLevel.BATCH),
             "Durability of acknowledged commands: 'process' survives a process crash, 'batch' also survives a power loss."),
     JOURNAL_CYCLE_BYTES(
             "journal.cycle-bytes", size(256L << 20), "Amount of log after which a new journal file starts."),

@@ -43,6 +43,7 @@ final class CrashImage {
 
     static Journal.Context context(final Path directory, final long cycleBytes) {
         return new Journal.Context()
+                .syncLevel(SyncLevel.PROCESS)
                 .directory(directory)
                 .cycleBytes(cycleBytes)
                 .blockBytes(BLOCK_BYTES)

@@ -124,7 +124,8 @@ class JournalAppenderTest {
     @Test
     void shouldBeCountedByChronicleItself() {
         final int count = 20_000;
-        try (Journal journal = Journal.open(new Journal.Context().directory(directory))) {
+        try (Journal journal =
+                Journal.open(new Journal.Context().directory(directory).syncLevel(SyncLevel.PROCESS))) {
             for (int i = 0; i < count; i++) {
                 append(journal.appender(), i % 300);
             }

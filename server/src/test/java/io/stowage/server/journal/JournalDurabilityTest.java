@@ -49,6 +49,7 @@ class JournalDurabilityTest {
 
     private List<CycleFile> write() {
         final Journal.Context context = new Journal.Context()
+                .syncLevel(SyncLevel.PROCESS)
                 .directory(directory)
                 .cycleBytes(20_000)
                 .blockBytes(BLOCK_BYTES)

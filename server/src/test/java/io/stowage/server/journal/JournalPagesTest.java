@@ -38,6 +38,7 @@ class JournalPagesTest {
     void shouldBringPagesIntoMemoryAheadOfTheWriter() throws IOException {
         requirePopulate();
         try (Journal journal = Journal.open(new Journal.Context()
+                .syncLevel(SyncLevel.PROCESS)
                 .directory(directory)
                 .cycleBytes(2 * BLOCK_BYTES)
                 .blockBytes(BLOCK_BYTES)
@@ -68,6 +69,7 @@ class JournalPagesTest {
         final int cycleBytes = 16 << 20;
         final int blockBytes = 4 * BLOCK_BYTES;
         try (Journal journal = Journal.open(new Journal.Context()
+                .syncLevel(SyncLevel.PROCESS)
                 .directory(directory)
                 .cycleBytes(cycleBytes)
                 .blockBytes(blockBytes)

@@ -203,14 +203,14 @@ final class MemberFleet implements AutoCloseable {
         }
     }
 
-    /** One of them with its folder on a file system that can lose its power. */
+    /** One of them with its folder on a file system that can lose its power; all with {@code journal.sync = process}. */
     static MemberFleet on(final Path root, final int member, final LoopFileSystem disk) {
         return new MemberFleet(
                 Program.present(),
                 root,
                 any -> "localhost",
                 any -> List.of(),
-                List.of(),
+                List.of("journal.sync=process"),
                 fleet -> move(fleet.directory(member), disk.root()));
     }
 

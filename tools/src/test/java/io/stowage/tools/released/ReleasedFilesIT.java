@@ -26,8 +26,10 @@ class ReleasedFilesIT {
 
     private static final String CHUNKS = "{\"command\":\"chunks\"}";
 
-    /** Defaults that version 0.4 changed for faster failover. The recorded files do not set these keys. */
+    /** Defaults that changed: in version 0.4 for faster failover, in 0.5 for durability. The recorded files do not set these keys. */
     private static final Map<String, String> NEW_DEFAULTS = Map.of(
+            "journal.sync",
+            "batch",
             "cluster.election-timeout",
             "1s",
             "cluster.heartbeat-interval",

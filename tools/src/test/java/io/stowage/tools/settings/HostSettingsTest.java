@@ -55,7 +55,7 @@ class HostSettingsTest {
                 "server.tick-interval", "2s",
                 "cluster.journal", "off",
                 "cluster.node", "beta",
-                "journal.sync", "Batch",
+                "journal.sync", "Process",
                 "server.datagram-port", "None"));
 
         assertThat(member.sessions().maxSessions()).isEqualTo(7);
@@ -63,7 +63,7 @@ class HostSettingsTest {
         assertThat(member.tickIntervalMs()).isEqualTo(2_000);
         assertThat(member.isJournalOn()).isFalse();
         assertThat(member.node()).isEqualTo("beta");
-        assertThat(member.syncLevel()).isEqualTo(SyncLevel.BATCH);
+        assertThat(member.syncLevel()).isEqualTo(SyncLevel.PROCESS);
         assertThat(member.takesDatagrams()).isFalse();
     }
 
