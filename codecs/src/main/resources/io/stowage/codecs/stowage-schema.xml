@@ -1100,6 +1100,9 @@
   <sbe:message name="StopLockQuery" id="171" sinceVersion="4" description="Who holds the stop lock">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
   </sbe:message>
+  <sbe:message name="MemberStatusQuery" id="172" sinceVersion="5" description="Lag, free disk space, flush latency and certificate of each member of the cluster">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+  </sbe:message>
   <sbe:message name="PrefetchQuery" id="179" sinceVersion="4" description="How many placements of one kind an extent manager may hold in stock. Ask every second while you hold any">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="segmentBytes" id="2" type="uint64" description="Nominal size of a segment, bytes"/>
@@ -1738,6 +1741,23 @@
     <field name="leftMs" id="3" type="int64" description="Time until it expires, milliseconds"/>
     <field name="nodes" id="4" type="uint32" description="Nodes that it keeps in maintenance"/>
     <field name="holder" id="5" type="Name" description="Who took it"/>
+  </sbe:message>
+  <sbe:message name="MemberStatusReply" id="272" sinceVersion="5" description="Reply to MemberStatusQuery. No part of the state">
+    <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
+    <group name="rows" id="2" dimensionType="groupSizeEncoding" description="One entry for each member that has reported in the last 3 s; none for a standalone server">
+      <field name="logPosition" id="3" type="int64" description="Position up to which it has applied the replicated log"/>
+      <field name="lagBytes" id="4" type="int64" description="Log that another member had applied before this report, and this one had not"/>
+      <field name="lagMs" id="5" type="int64" description="For how long, at least, the oldest of these bytes had been applied elsewhere"/>
+      <field name="freeBytes" id="6" type="int64" description="Free space on the disk of its data directory"/>
+      <field name="minFreeBytes" id="7" type="int64" description="Its journal.min-free-bytes: with less free space, the disk is nearly full"/>
+      <field name="flushMicros" id="8" type="int64" description="Duration of its last test flush, or the age of an unfinished one if that is longer, microseconds"/>
+      <field name="certificateExpiryMs" id="9" type="int64" description="Expiry of its TLS certificate, ms since 1970; 0: it has no TLS listener"/>
+      <field name="possibleLossMs" id="10" type="int64" description="When the cluster restarted although a majority may have lost log entries, ms since 1970; 0: not in the last 24 hours"/>
+      <field name="member" id="11" type="int32" description="Member id"/>
+      <field name="joined" id="12" type="BooleanType" description="Whether it leads or follows; false during an election or a leadership transfer"/>
+      <field name="diskSlow" id="13" type="BooleanType" description="Whether its flushes have been slow for several seconds"/>
+      <field name="certificateLacksName" id="14" type="BooleanType" description="Whether its certificate is not valid for its host name"/>
+    </group>
   </sbe:message>
   <sbe:message name="PrefetchReply" id="279" sinceVersion="4" description="Reply to PrefetchQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>

@@ -1,5 +1,6 @@
 package io.stowage.engine;
 
+import io.stowage.codecs.MemberStatusReplyEncoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.codecs.wire.Templates;
@@ -173,6 +174,11 @@ public final class Engine implements AutoCloseable {
     /** Names who adds the host's own troubles to an empty list, each time that troubles are asked for: no part of the state. */
     public void troublesOfHost(final Consumer<Troubles> host) {
         queries.troublesOfHost(host);
+    }
+
+    /** Names who writes the rows of the members' status, each time that it is asked for: no part of the state. */
+    public void memberStatusOfHost(final Consumer<MemberStatusReplyEncoder> host) {
+        queries.memberStatusOfHost(host);
     }
 
     /** Whether a message asks and changes nothing: true for queries, which are not logged. */

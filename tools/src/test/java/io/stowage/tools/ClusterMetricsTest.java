@@ -70,6 +70,13 @@ class ClusterMetricsTest {
                     AdminServer server = Objects.requireNonNull(
                             AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), status))) {
                 logOf(scenario).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
+                final long figure = engine.position();
+                engine.memberStatusOfHost(reply -> reply.rowsCount(1)
+                        .next()
+                        .member(0)
+                        .lagBytes(figure)
+                        .freeBytes(figure)
+                        .flushMicros(figure));
                 status.cluster(new UUID(engine.clusterHigh(), engine.clusterLow()));
                 note(seen, page(engine, server.url() + "/metrics"));
                 note(seen, page(engine, server.url() + "/metrics/chunks"));

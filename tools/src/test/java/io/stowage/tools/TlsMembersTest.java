@@ -8,6 +8,7 @@ import io.stowage.engine.Limits;
 import io.stowage.faults.Authority;
 import io.stowage.faults.FreePorts;
 import io.stowage.server.cluster.ClusterMember;
+import io.stowage.server.cluster.log.LossMarker;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.settings.ServerSettings;
 import java.io.IOException;
@@ -18,6 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -119,6 +122,57 @@ class TlsMembersTest {
         members.set(id, launch(id));
         awaitHealth(
                 id, health -> health.contains("NO_CHUNKS") && !health.matches("(?s).*(CERTIFICATE_ENDS|CA_EXPIRES).*"));
+    }
+
+    @Test
+    void shouldReportEveryMemberOverAeronAndTls() throws IOException {
+        final int id = (leader() + 1) % MEMBERS;
+        install(authority.issue("other", "/CN=localhost", "DNS:other.example", 30), id);
+        LossMarker.write(directory(id));
+        awaitHealth(
+                id,
+                health -> Stream.of("CERTIFICATE_NAME_MISMATCH", "ENTRIES_MAY_BE_LOST")
+                        .allMatch(code -> health.matches("(?s).*WARN " + code + "[^\n]*\n    member " + id + "\n.*")));
+
+        final Predicate<String> isComplete = table -> table.lines()
+                                .filter(line ->
+                                        line.matches(".*(LEADER|FOLLOWER) +\\d+ +[\\d,]+ .*B .*B .*s .*expires in .*"))
+                                .count()
+                        == MEMBERS
+                && table.contains("wrong name");
+        await(() -> overTls("cluster", "status").out(), isComplete);
+        await(() -> run(id, "cluster", "status").out(), isComplete);
+        await(
+                () -> run(
+                                id,
+                                "cluster",
+                                "status",
+                                "--connect",
+                                "cluster:" + members.get(id).context().members())
+                        .out(),
+                isComplete);
+        await(() -> metrics(leader()), page -> page.contains("stowage_member_disk_free_bytes{member=\"" + id + "\"}"));
+        await(() -> adminPage((id + 1) % MEMBERS, "/console/overview.json"), page -> page.contains("wrong name"));
+
+        // when: the warning is a day old
+        Files.writeString(directory(id).resolve(LossMarker.FILE), Instant.now().minus(Duration.ofHours(24)) + "\n");
+        awaitHealth(id, health -> health.contains("NAME_MISMATCH") && !health.contains("ENTRIES_MAY_BE_LOST"));
+
+        // when: the member stops, its last report expires
+        members.get(id).close();
+        await(
+                () -> overTls("cluster", "status").out(),
+                table -> table.contains("expires in") && !table.contains("wrong name"));
+    }
+
+    @Test
+    void shouldHandOverWhenTheLeadersCertificateHasExpired() throws IOException {
+        final int first = leader();
+
+        install(authority.issue("expired", "/CN=server", "DNS:localhost", -1), first);
+
+        await(this::leader, id -> id != first);
+        await(() -> overTls("health").out(), health -> health.contains("member " + first + ": expired"));
     }
 
     /** The old leader closes its TLS connections as it leaves, sometimes before it has sent its reply. */
@@ -258,10 +312,18 @@ class TlsMembersTest {
                 .substring("OPERATOR=".length());
     }
 
+    private void install(final Authority.Issued issued, final int id) throws IOException {
+        copy(issued.certificate(), id, "tls.crt");
+        copy(issued.key(), id, "tls.key");
+    }
+
     private String metrics(final int id) {
+        return adminPage(id, "/metrics");
+    }
+
+    private String adminPage(final int id, final String path) {
         try {
-            return text(
-                    URI.create(members.get(id).adminUrl() + "/metrics").toURL().openStream());
+            return text(URI.create(members.get(id).adminUrl() + path).toURL().openStream());
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

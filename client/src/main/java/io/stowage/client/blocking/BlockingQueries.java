@@ -21,6 +21,8 @@ import io.stowage.codecs.LicenceQueryEncoder;
 import io.stowage.codecs.LicenceReplyDecoder;
 import io.stowage.codecs.MemberListQueryEncoder;
 import io.stowage.codecs.MemberListReplyDecoder;
+import io.stowage.codecs.MemberStatusQueryEncoder;
+import io.stowage.codecs.MemberStatusReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.NodesQueryEncoder;
@@ -45,6 +47,7 @@ import io.stowage.codecs.TopologyReplyDecoder;
 import io.stowage.codecs.TroublesQueryEncoder;
 import io.stowage.codecs.TroublesReplyDecoder;
 import io.stowage.codecs.wire.Blank;
+import io.stowage.codecs.wire.MemberStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -598,6 +601,18 @@ public sealed class BlockingQueries permits BlockingOperator {
         return outcome(reply).reason() == Reason.UNKNOWN_TEMPLATE
                 ? List.of()
                 : read(decode(reply, new TroublesReplyDecoder()).rows(), ReplyRows::trouble);
+    }
+
+    /**
+     * Lag, free disk space, flush latency and certificate of the cluster's members.
+     *
+     * @return one entry for each member that has reported in the last 3 s; none from a standalone server, or a leader before version 0.5.
+     */
+    public List<MemberStatus> memberStatus() {
+        final DirectBuffer reply = send(begin(new MemberStatusQueryEncoder()));
+        return outcome(reply).reason() == Reason.UNKNOWN_TEMPLATE
+                ? List.of()
+                : read(decode(reply, new MemberStatusReplyDecoder()).rows(), MemberStatus::of);
     }
 
     /**

@@ -1,21 +1,36 @@
 package io.stowage.engine.query;
 
 import io.stowage.codecs.MemberListReplyEncoder;
+import io.stowage.codecs.MemberStatusReplyEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.MemberListTable;
+import java.util.function.Consumer;
 
-/** Where the members of the cluster shall run. */
+/** Where the members of the cluster shall run, and their status, which the host supplies. */
 final class MemberListQueries {
     private final Replies replies;
     private final MemberListTable members;
     private final MemberListReplyEncoder reply = new MemberListReplyEncoder();
+    private final MemberStatusReplyEncoder status = new MemberStatusReplyEncoder();
+    private Consumer<MemberStatusReplyEncoder> host = standalone -> standalone.rowsCount(0);
 
     MemberListQueries(final Replies replies, final MemberListTable members) {
         this.replies = replies;
         this.members = members;
+    }
+
+    void statusOfHost(final Consumer<MemberStatusReplyEncoder> value) {
+        host = value;
+    }
+
+    void memberStatus(final CommandContext query) {
+        status.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
+        Replies.fill(status.header(), query, ResultCode.OK, Reason.NONE);
+        host.accept(status);
+        replies.send(query, status.encodedLength());
     }
 
     void memberList(final CommandContext query) {

@@ -10,6 +10,8 @@ import io.stowage.codecs.HeadroomQueryDecoder;
 import io.stowage.codecs.LeaseOwnerQueryDecoder;
 import io.stowage.codecs.LicenceQueryDecoder;
 import io.stowage.codecs.MemberListQueryDecoder;
+import io.stowage.codecs.MemberStatusQueryDecoder;
+import io.stowage.codecs.MemberStatusReplyEncoder;
 import io.stowage.codecs.NodesQueryDecoder;
 import io.stowage.codecs.PoolsQueryDecoder;
 import io.stowage.codecs.PrefetchQueryDecoder;
@@ -93,6 +95,11 @@ public final class QueryDispatcher {
         troubleQueries.troublesOfHost(host);
     }
 
+    /** Who writes the rows of the members' status. */
+    public void memberStatusOfHost(final Consumer<MemberStatusReplyEncoder> host) {
+        memberListQueries.statusOfHost(host);
+    }
+
     /** Answers a query. */
     public void dispatch(final CommandContext query, final long commandCount) {
         final Reason fault = CommandShape.check(query.buffer(), 0, query.length());
@@ -123,6 +130,7 @@ public final class QueryDispatcher {
             case HeadroomQueryDecoder.TEMPLATE_ID -> headroomQueries.headroom(query);
             case LeaseOwnerQueryDecoder.TEMPLATE_ID -> leaseOwnerQueries.leaseOwners(query);
             case MemberListQueryDecoder.TEMPLATE_ID -> memberListQueries.memberList(query);
+            case MemberStatusQueryDecoder.TEMPLATE_ID -> memberListQueries.memberStatus(query);
             case TroublesQueryDecoder.TEMPLATE_ID -> troubleQueries.troubles(query);
             default -> answerAboutMoves(query, templateId);
         }

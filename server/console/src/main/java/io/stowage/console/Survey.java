@@ -84,6 +84,11 @@ final class Survey implements Supplier<Overview> {
                 glance.atRisk(),
                 "moves",
                 glance.moves(),
+                "members",
+                glance.members(
+                        host instanceof ClusterMemberContext member
+                                ? member.members().ids()
+                                : List.of()),
                 "fleet",
                 FleetJson.of(glance.fleet()));
         return overview(

@@ -1,4 +1,4 @@
-// Free space, survival, rebuild headroom, moves, tiers and locality, in the words of 'status', 'recover status' and 'rebalance status'.
+// Free space, survival, rebuild headroom, moves, tiers, locality and members, in the words of 'status', 'recover status' and 'rebalance status'.
 import {html, nothing} from './lit-html.js';
 import {bar, bytes, capital, count, unbroken} from './parts.js';
 
@@ -39,7 +39,13 @@ const gauge = ({headline, part, whole, words: lines}) => html`
   <p class="big">${unbroken(capital(headline))}</p>
   ${whole ? bar([['used', part]], whole) : nothing}${words(lines)}`;
 
-export const tiles = ({pools, tiers, locality, atRisk, moves}, findings) => html`
+const member = ({member: id, status}) => html`
+  <div class="part">
+    <h3>Member ${id}</h3>
+    ${words(status ? [`lag ${status.lag}, free space ${status.free}, flush ${status.flush}`, `certificate: ${status.certificate}`] : ['not known: no recent report'])}
+  </div>`;
+
+export const tiles = ({pools, tiers, locality, atRisk, moves, members}, findings) => html`
   <div class="tiles">
     ${tile('room', 'Free space', ofPools(pools, room))}
     ${tile('survives', 'Failures survived at once', ofPools(pools, survives))}
@@ -50,4 +56,5 @@ export const tiles = ({pools, tiers, locality, atRisk, moves}, findings) => html
     ${tile('moves', 'Data movement', moves.length ? moves.map(move) : html`<p class="big">Nothing</p><p class="dim">No rebuild, drain, spread repair or balance is pending.</p>`)}
     ${tiers.length ? tile('tiers', 'Tiers', ofPools(tiers, gauge)) : nothing}
     ${locality.length ? tile('locality', 'Extents with a local replica', ofPools(locality, gauge)) : nothing}
+    ${members.length ? tile('members', 'Cluster members', members.map(member)) : nothing}
   </div>`;

@@ -26,6 +26,7 @@ import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.codecs.wire.MemberStatus;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.server.admin.ChunkMetric.Scope;
 import io.stowage.server.health.DataSafety;
@@ -59,6 +60,7 @@ import java.util.stream.Stream;
  */
 final class ClusterPage {
     private static final double MS_PER_SECOND = 1_000;
+    private static final double MICROS_PER_SECOND = 1e6;
 
     private final BlockingQueries state;
     private final MetricPage page;
@@ -97,6 +99,15 @@ final class ClusterPage {
                         ? Double.POSITIVE_INFINITY
                         : (licence.expiryMs() - status.timeMs()) / MS_PER_SECOND);
         LicenceLimit.of(licence).forEach(limit -> page.add(Metrics.LICENCE_USED, limit.share(), limit.resource()));
+    }
+
+    void addMembers() {
+        for (final MemberStatus each : state.memberStatus()) {
+            final String member = Integer.toString(each.member());
+            page.add(Metrics.MEMBER_LAG, (double) each.lagBytes(), member);
+            page.add(Metrics.MEMBER_FREE, (double) each.freeBytes(), member);
+            page.add(Metrics.MEMBER_FLUSH, each.flushMicros() / MICROS_PER_SECOND, member);
+        }
     }
 
     /** What pools could take and rebuild. */

@@ -101,6 +101,7 @@ final class HostMetrics {
             if (scope == Scope.RACK) {
                 state.addFindings();
                 state.addCluster();
+                state.addMembers();
                 state.addEms();
                 state.addPools();
                 state.addSafety();

@@ -188,6 +188,15 @@ public final class Metrics {
             "stowage_em_waiting_segments", "missing segments that are waiting for a slot or for space", "em", "for");
     static final Metric EM_REPOSITIONS = cluster("stowage_em_repositions", "its repositions that hold slots", "em");
 
+    static final Metric MEMBER_LAG = cluster(
+            "stowage_member_lag_bytes",
+            "replicated log that a member has yet to apply; a member without a recent report has no `stowage_member_` series",
+            "member");
+    static final Metric MEMBER_FREE =
+            cluster("stowage_member_disk_free_bytes", "free space on the disk of its data directory", "member");
+    static final Metric MEMBER_FLUSH = cluster(
+            "stowage_member_flush_seconds", "duration of its last test flush, or of one that still hangs", "member");
+
     private Metrics() {}
 
     /** What every host tells of itself, whether it leads or not. */

@@ -101,6 +101,11 @@ public enum Key {
             "PEM file with the server's certificate chain; relative to the data directory. This file, tls.key and"
                     + " tls.client-ca are reloaded when they change."),
     TLS_KEY("tls.key", text("tls.key"), "PEM file with the server's private key, without a passphrase."),
+    TLS_MEMBER_NAME(
+            "tls.member-name",
+            text(""),
+            "Host name or address by which TLS clients reach this cluster member. If its certificate lacks that name,"
+                    + " health warns and a leader hands over. Empty: its host in cluster.members."),
     TLS_CLIENT_CA(
             "tls.client-ca",
             text(""),

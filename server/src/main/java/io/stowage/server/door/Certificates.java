@@ -47,6 +47,7 @@ final class Certificates implements AutoCloseable {
     private volatile SSLContext context;
     private volatile Instant expiry = Instant.EPOCH;
     private volatile @Nullable Instant caExpiry;
+    private volatile CertificateNames names = new CertificateNames(List.of(), List.of());
 
     /** @throws ServerException if the files cannot be used. */
     Certificates(final ListenerSettings ctx) {
@@ -82,6 +83,10 @@ final class Certificates implements AutoCloseable {
     @Nullable
     Instant caExpiry() {
         return caExpiry;
+    }
+
+    CertificateNames names() {
+        return names;
     }
 
     boolean hasReloadFailed() {
@@ -136,6 +141,7 @@ final class Certificates implements AutoCloseable {
                 .min(Instant::compareTo)
                 .orElse(null);
         expiry = chain.stream().map(Certificates::endOf).min(Instant::compareTo).orElseThrow();
+        names = CertificateNames.of(chain.getFirst());
         return read;
     }
 

@@ -127,6 +127,11 @@ public final class TlsDoor implements AutoCloseable {
         return certificates.expiry();
     }
 
+    /** Whether its certificate is valid for a host name or address. */
+    public boolean isCertifiedFor(final String name) {
+        return certificates.names().include(name);
+    }
+
     /** The earliest expiry of its CAs; null if none is known. */
     public @Nullable Instant caExpiry() {
         return certificates.caExpiry();

@@ -40,7 +40,7 @@ public record Diagnosis(List<Finding> findings) {
         final List<Finding> findings = new ArrayList<>();
         Silence.ofMembers(seen.members()).ifPresent(findings::add);
         final Optional<ServerDisk> fullDisk = ServerDisk.full(seen);
-        fullDisk.ifPresent(disk -> findings.add(disk.finding()));
+        MemberFindings.add(findings, seen);
         if (seen.clockApartMs() > CLOCKS_APART_MS
                 && fullDisk.filter(ServerDisk::refusesCommands).isEmpty()) {
             findings.add(Finding.of(

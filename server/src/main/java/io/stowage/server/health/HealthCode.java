@@ -20,9 +20,24 @@ public enum HealthCode {
             Level.ERROR),
     /** No room for the log. */
     SERVER_DISK_FULL(
-            "The disk of the server, or of the leader, has less than `journal.min-free-bytes` free. A standalone server refuses all commands and loses nothing; a member stops when its disk is full.",
+            "The disk of the server, or of any member, has less than `journal.min-free-bytes` free. A standalone server refuses all commands and loses nothing; a member stops when its disk is full.",
             "free space on that disk, but delete nothing in the data directory: a standalone server resumes automatically. In a cluster, check the disks of all members, and restart those whose journal has stopped",
             Level.ERROR),
+    /** Flushes take long. */
+    MEMBER_DISK_SLOW(
+            "Flushes on a member's disk have taken 250 ms or more, or have failed, for about 6 s. Commands wait for that disk while the member leads or is needed for a majority.",
+            "check that disk for errors, throttling and other load; 'stowage cluster status' shows the flush latency of each member",
+            Level.WARN),
+    /** A member does not keep up. */
+    MEMBER_LAGGING(
+            "A running member has not applied log entries that another member applied 30 s ago. A failover may have to wait until it has caught up.",
+            "wait if it has just started; otherwise check its log, disk and network. 'stowage cluster status' shows the lag",
+            Level.WARN),
+    /** After a power cut without forced writes. */
+    ENTRIES_MAY_BE_LOST(
+            "A majority of the members may have lost log entries in a power cut, and the cluster restarted from the most complete log. Shown for 24 hours.",
+            "repeat the changes made shortly before the power cut, and set journal.sync = batch on all members. To dismiss this warning, delete the file entries-may-be-lost in these members' data directories",
+            Level.WARN),
     /** The log's time is not this machine's. */
     CLOCKS_DIFFER(
             "The clocks of the cluster and of this machine differ by more than 10 s.",
@@ -44,6 +59,12 @@ public enum HealthCode {
     CERTIFICATE_ENDS(
             "The [TLS](../operating/tls.md) certificate of the server or of any member expires within ten days, or has expired.",
             "replace the files named by tls.certificate and tls.key on each member; no restart is needed",
+            Level.WARN),
+
+    /** TLS clients would reject a member. */
+    CERTIFICATE_NAME_MISMATCH(
+            "A member's TLS certificate is not valid for its host in `cluster.members`, or for `tls.member-name` if that is set. Clients that use this name cannot connect while the member leads.",
+            "install a certificate that includes the name; no restart is needed. If clients reach the member by another name, set tls.member-name to that name",
             Level.WARN),
 
     /** All certificates of a CA are about to become invalid. */

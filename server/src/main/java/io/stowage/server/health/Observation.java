@@ -18,6 +18,7 @@ import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
+import io.stowage.codecs.wire.MemberStatus;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param losses       the worst one of each; none where the server is too old to tell.
  * @param troubles     that chunks and extent managers cannot settle by themselves.
  * @param members      as they answer themselves; none of a server that stands alone.
+ * @param memberStatus of the members that have reported lately.
  * @param steering     with what the network is like.
  * @param recovery     of each extent manager.
  * @param obstacles    extent managers that have lost data, or are silent.
@@ -56,6 +58,7 @@ public record Observation(
         List<Integer> emsThatOweReports,
         List<TroubleRow> troubles,
         List<MemberAnswer> members,
+        List<MemberStatus> memberStatus,
         SteeringStatus steering,
         List<RecoveryRow> recovery,
         List<ObstacleRow> obstacles,
@@ -104,6 +107,7 @@ public record Observation(
                 state.emsThatOweReports(),
                 troubles,
                 members,
+                state.memberStatus(),
                 state.steering(),
                 state.recovery(),
                 state.obstacles(),
@@ -188,6 +192,7 @@ public record Observation(
                         emsThatOweReports,
                         troubles,
                         members,
+                        memberStatus,
                         steering,
                         recovery,
                         obstacles,

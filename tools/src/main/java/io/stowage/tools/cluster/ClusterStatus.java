@@ -1,14 +1,26 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.client.StowageException;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.MemberStatus;
+import io.stowage.common.connect.ServerConnection;
+import io.stowage.common.status.MemberText;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.Text;
+import io.stowage.common.text.ToolException;
+import io.stowage.server.ServerException;
+import io.stowage.server.cluster.status.LocalStatus;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Listing;
 import io.stowage.tools.cli.OutputOptions;
+import io.stowage.tools.settings.MemberFiles;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExitCodeGenerator;
@@ -18,9 +30,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "status",
         description = {
-            "Show the members, the leader, and each member's log position. If the leader is not on this machine, each"
-                    + " member is queried directly. Only TLS needs credentials.",
-            "Log positions are available only on the leader's machine; elsewhere they show as '-'.",
+            "Show the members, the leader, and each member's log position, lag, free disk space, flush latency and certificate.",
+            "'-' means not known. Without a member on this machine, the figures need a leader and an operator's credentials.",
             "AGREED: the number of positions at which the member's state matched a majority; shown for local members only.",
             "Exit status 0: all members are up; 3: there is a leader, but some members are down; 1: no leader is visible from here."
         })
@@ -41,7 +52,7 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
                     final MembersView view = view(here);
                     isLed = view.isLed();
                     isWhole = view.isWhole();
-                    return listing(view, ComparedStates.ofMembersIn(here));
+                    return listing(view, reports(here), ComparedStates.ofMembersIn(here));
                 },
                 () -> {});
         if (!isLed) {
@@ -54,34 +65,86 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
         return isWhole ? ExitCode.OK : ExitCode.DEGRADED;
     }
 
+    private Map<Integer, MemberStatus> reports(final List<Path> here) {
+        final List<Path> running = here.stream().filter(MembersView::isRunning).toList();
+        final Map<Integer, MemberStatus> reports = new HashMap<>();
+        if (running.isEmpty() && isLed) {
+            askLeader().forEach(status -> reports.put(status.member(), status));
+        }
+        for (final Path directory : running) {
+            if (reports.size() < running.size()) {
+                LocalStatus.read(MemberFiles.aeronDirectory(directory))
+                        .forEach(status -> reports.putIfAbsent(status.member(), status));
+            }
+        }
+        return reports;
+    }
+
+    /** Empty if that fails: the roles are shown all the same. */
+    private List<MemberStatus> askLeader() {
+        try (ServerConnection connection = connect().open()) {
+            // An attempt without a secret would show in 'health' as a refused client.
+            if (!connection.isTls() && !connection.hasSecret(Role.OPERATOR)) {
+                return List.of();
+            }
+            try (BlockingOperator operator = connect().operator(connection)) {
+                return operator.memberStatus();
+            }
+        } catch (final ToolException | StowageException | ServerException e) {
+            terminal().error("warning: the members' figures are not known: " + e.getMessage());
+            return List.of();
+        }
+    }
+
     private static Listing<MembersView.Row> listing(
-            final MembersView view, final Map<Integer, ComparedStates> compared) {
+            final MembersView view,
+            final Map<Integer, MemberStatus> reports,
+            final Map<Integer, ComparedStates> compared) {
+        final Function<MembersView.Row, MemberText> text = row -> MemberText.of(reports.get(row.member()));
         return new Listing<>(
                 view.rows(),
-                row -> json(row, compared.get(row.member())),
+                row -> json(row, reports.get(row.member()), compared.get(row.member())),
                 List.of(
                         Column.figure("MEMBER", MembersView.Row::member),
                         Column.word("ENDPOINT", MembersView.Row::endpoint),
                         Column.word("ROLE", MembersView.Row::role),
                         Column.figure("TERM", row -> known(row.term())),
-                        Column.figure("LOG POSITION", row -> known(row.position())),
-                        Column.figure("AGREED", row -> agreed(compared.get(row.member())))),
+                        Column.figure("LOG POSITION", row -> known(position(row, reports.get(row.member())))),
+                        Column.figure("AGREED", row -> agreed(compared.get(row.member()))),
+                        Column.figure("LAG", row -> text.apply(row).lag()),
+                        Column.figure("FREE", row -> text.apply(row).free()),
+                        Column.figure("FLUSH", row -> text.apply(row).flush()),
+                        Column.word("CERTIFICATE", row -> text.apply(row).certificate())),
                 "no members are known");
     }
 
     private static Map<String, @Nullable Object> json(
-            final MembersView.Row row, final @Nullable ComparedStates compared) {
+            final MembersView.Row row, final @Nullable MemberStatus status, final @Nullable ComparedStates compared) {
         final Map<String, @Nullable Object> object = Json.object(
                 "member", row.member(),
                 "endpoint", row.endpoint(),
                 "role", row.role(),
                 "term", row.term(),
-                "position", row.position());
+                "position", position(row, status));
+        if (status != null) {
+            object.put("lagBytes", status.lagBytes());
+            object.put("lagMs", status.lagMs());
+            object.put("freeBytes", status.freeBytes());
+            object.put("minFreeBytes", status.minFreeBytes());
+            object.put("flushMicros", status.flushMicros());
+            object.put("diskSlow", status.diskSlow());
+            object.put("certificateExpiryMs", status.certificateExpiryMs());
+            object.put("certificateLacksName", status.certificateLacksName());
+        }
         if (compared != null) {
             object.put("stateHashVotes", compared.votes());
             object.put("stateHashesAgreed", compared.agreed());
         }
         return object;
+    }
+
+    private static @Nullable Long position(final MembersView.Row row, final @Nullable MemberStatus status) {
+        return row.position() != null || status == null ? row.position() : Long.valueOf(status.logPosition());
     }
 
     private static String known(final @Nullable Long value) {

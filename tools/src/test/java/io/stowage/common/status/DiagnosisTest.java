@@ -22,6 +22,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.SilenceHold;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
+import io.stowage.codecs.wire.MemberStatus;
 import io.stowage.server.health.Concern;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Diagnosis;
@@ -59,6 +60,7 @@ class DiagnosisTest {
         private List<Integer> emsThatOweReports = List.of();
         private List<TroubleRow> troubles = List.of();
         private List<MemberAnswer> members = List.of();
+        private List<MemberStatus> memberStatus = List.of();
         private SteeringStatus steering = STEERING;
         private List<RecoveryRow> recovery = List.of();
         private List<ObstacleRow> obstacles = List.of();
@@ -76,6 +78,7 @@ class DiagnosisTest {
                     emsThatOweReports,
                     troubles,
                     members,
+                    memberStatus,
                     steering,
                     recovery,
                     obstacles,
@@ -93,6 +96,24 @@ class DiagnosisTest {
     }
 
     private final Seen seen = new Seen();
+
+    @Test
+    void shouldNameEachMemberWithAFault() {
+        seen.memberStatus = List.of(
+                new MemberStatus(0, true, 9, 64, 29_000, TIB, 256, 900_000, false, NOW_MS, false, 0),
+                new MemberStatus(1, true, 9, 0, 0, 255, 256, 3_000_000, true, 0, false, NOW_MS),
+                new MemberStatus(2, false, 1, 8, 30_000, 0, 256, 100, false, NOW_MS, true, 0));
+
+        assertThat(seen.diagnosis().findings())
+                .map(each -> each.code() + " "
+                        + each.concerns().stream().map(Concern::id).toList())
+                .containsExactly(
+                        "SERVER_DISK_FULL [1, 2]",
+                        "MEMBER_DISK_SLOW [1]",
+                        "MEMBER_LAGGING [2]",
+                        "CERTIFICATE_NAME_MISMATCH [2]",
+                        "ENTRIES_MAY_BE_LOST [1]");
+    }
 
     @Test
     void shouldFindNothingInAClusterThatHasRoomAndMayLoseSomething() {

@@ -184,8 +184,9 @@ final class MemberFleet implements AutoCloseable {
     }
 
     /** All behind a command. */
-    static MemberFleet behind(final List<String> prefix, final Path root) {
-        return new MemberFleet(Program.present(), root, any -> "localhost", any -> prefix, List.of(), fleet -> {});
+    static MemberFleet behind(final List<String> prefix, final Path root, final String... settings) {
+        return new MemberFleet(
+                Program.present(), root, any -> "localhost", any -> prefix, List.of(), fleet -> {}, settings);
     }
 
     /** One of them with its folder on a small disk of its own; an IOException where this user or this machine cannot. */

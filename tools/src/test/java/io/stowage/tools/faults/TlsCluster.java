@@ -23,6 +23,7 @@ record TlsCluster(MemberFleet fleet, String channel, Path ca) implements AutoClo
                 """
                 cluster.node = "node%d"
                 tls.endpoint = "%s:%d"
+                tls.member-name = "%2$s"
                 tls.certificate = "%s"
                 tls.key = "%s"
                 """.formatted(MEMBER_NODES.get(member), hosts.get(member), port, issued.certificate(), issued.key()));

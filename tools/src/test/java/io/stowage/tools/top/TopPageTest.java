@@ -44,6 +44,7 @@ class TopPageTest {
                     List.of(),
                     List.of(),
                     List.of(),
+                    List.of(),
                     STEERING,
                     List.of(),
                     List.of(),

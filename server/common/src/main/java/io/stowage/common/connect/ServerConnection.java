@@ -141,6 +141,11 @@ public final class ServerConnection implements AutoCloseable {
         }
     }
 
+    /** Whether a secret for the role is at hand. */
+    public boolean hasSecret(final Role role) {
+        return secrets.of(role).length > 0;
+    }
+
     /** Whether the connection uses TLS. */
     public boolean isTls() {
         return tlsFiles != null;

@@ -9,6 +9,7 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.wire.MemberStatus;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Diagnosis;
@@ -55,6 +56,19 @@ public final class Glance {
 
     public ClusterStatus counts() {
         return seen.status();
+    }
+
+    /** One row for each of these members, whether or not it has reported. */
+    public List<Map<String, @Nullable Object>> members(final List<Integer> ids) {
+        return ids.stream().map(this::member).toList();
+    }
+
+    private Map<String, @Nullable Object> member(final int id) {
+        final MemberStatus status = seen.memberStatus().stream()
+                .filter(each -> each.member() == id)
+                .findAny()
+                .orElse(null);
+        return Json.object("member", id, "status", status == null ? null : MemberText.of(status));
     }
 
     /** With all chunks and nodes. */

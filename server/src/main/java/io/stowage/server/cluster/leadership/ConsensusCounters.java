@@ -5,6 +5,7 @@ import io.aeron.CommonContext;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.service.Cluster;
 import java.nio.MappedByteBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -20,6 +21,7 @@ final class ConsensusCounters {
     private final AtomicCounter snapshots;
     private final AtomicCounter control;
     private final AtomicCounter election;
+    private final AtomicCounter role;
 
     private ConsensusCounters(final UnsafeBuffer values, final ConsensusModule.Context module) {
         commitPosition =
@@ -27,6 +29,7 @@ final class ConsensusCounters {
         snapshots = new AtomicCounter(values, module.snapshotCounter().id());
         control = new AtomicCounter(values, module.controlToggleCounter().id());
         election = new AtomicCounter(values, module.electionStateCounter().id());
+        role = new AtomicCounter(values, module.clusterNodeRoleCounter().id());
     }
 
     /** Those of a module that runs. The mapping goes when nobody refers to them any more. */
@@ -45,6 +48,10 @@ final class ConsensusCounters {
     /** Snapshots that the module has finished. */
     long snapshots() {
         return snapshots.get();
+    }
+
+    boolean isLeading() {
+        return role.get() == Cluster.Role.LEADER.code() && !isElecting();
     }
 
     /** Whether the members elect a leader. */

@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
  *  NONE --ask--&gt; ASKED --grant--&gt; GRANTED --conclude--&gt; LEAVING --end--&gt; NONE
  *                  +--refuse--&gt; REFUSED --conclude--&gt; NONE      GRANTED --expire--&gt; NONE
  *  any but LEAVING --withdraw--&gt; NONE
+ *  any --resign--&gt; LEAVING
  * </pre>
  *
  * <p>An operator asks once, and gets the answer. Maintenance waits for no answer: it {@linkplain #want wants}, and asks again as long as nothing
@@ -77,6 +78,11 @@ public final class HandOver {
     /** By the host: another member can lead. */
     void grant() {
         stage.compareAndSet(Stage.ASKED, Stage.GRANTED);
+    }
+
+    /** By the host: this member is unfit to lead. The service is not asked, because it may be waiting for the disk. */
+    void resign() {
+        stage.set(Stage.LEAVING);
     }
 
     /** By the host: too few others are there. */

@@ -10,8 +10,10 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.security.AuthenticationException;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.server.PeriodicTask;
+import io.stowage.server.ServerException;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.members.OtherMembers;
+import io.stowage.server.cluster.status.MemberStatuses;
 import java.io.File;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -26,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * The host's side of a {@link HandOver}: takes a leader out of the cluster, waits until another member leads, and brings it back as a
  * follower. Only where the leader hears of so many others that they can elect without it. Aeron Cluster knows no other way: whom
  * they elect cannot be chosen. In the same way it takes out and brings back a member that is stuck while it joins ({@link JoinWatch}).
- * A thread of its own, which sleeps.
+ * It begins a handover itself if the leader is unfit ({@link LeaderFitness}). A thread of its own, which sleeps.
  */
 public final class HandOverHost implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(HandOverHost.class);
@@ -34,6 +36,8 @@ public final class HandOverHost implements AutoCloseable {
     private static final long LOOK_INTERVAL_MS = 20;
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long WAY_BACK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long FITNESS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long DISK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long CLOSE_TIMEOUT_MS = 60_000;
     private static final ErrorHandler SILENT = error -> {};
 
@@ -42,18 +46,22 @@ public final class HandOverHost implements AutoCloseable {
     private final MemberCore core;
     private final LongSupplier appliedPosition;
     private final JoinWatch joining;
+    private final MemberStatuses statuses;
+    private final LeaderFitness fitness;
     private final ErrorHandler failed;
     private final Runnable terminated;
     private final OtherMembers others;
     private final int membersNeeded;
     private final PeriodicTask task = new PeriodicTask(THREAD_NAME, LOOK_INTERVAL_MS, this::look, this::onError);
     private AeronCluster.@Nullable AsyncConnect probe;
+    private long nextFitnessNs = System.nanoTime();
 
     private HandOverHost(
             final ClusterMemberContext ctx,
             final File clusterDirectory,
             final HandOver handOver,
             final MemberCore core,
+            final MemberStatuses statuses,
             final LongSupplier appliedPosition,
             final ErrorHandler failed,
             final Runnable terminated) {
@@ -66,6 +74,8 @@ public final class HandOverHost implements AutoCloseable {
         this.terminated = terminated;
         this.others = new OtherMembers(clusterDirectory, ctx.elections().queryTimeoutNs());
         this.membersNeeded = ctx.members().size() / 2 + 1;
+        this.statuses = statuses;
+        this.fitness = new LeaderFitness(ctx.memberId(), membersNeeded);
     }
 
     /**
@@ -81,11 +91,12 @@ public final class HandOverHost implements AutoCloseable {
             final File clusterDirectory,
             final HandOver handOver,
             final MemberCore core,
+            final MemberStatuses statuses,
             final LongSupplier appliedPosition,
             final ErrorHandler failed,
             final Runnable terminated) {
         final HandOverHost started =
-                new HandOverHost(ctx, clusterDirectory, handOver, core, appliedPosition, failed, terminated);
+                new HandOverHost(ctx, clusterDirectory, handOver, core, statuses, appliedPosition, failed, terminated);
         started.task.start();
         return started;
     }
@@ -99,11 +110,27 @@ public final class HandOverHost implements AutoCloseable {
         if (handOver.stage() == HandOver.Stage.ASKED) {
             judge();
         }
+        watchFitness();
         if (handOver.stage() == HandOver.Stage.LEAVING) {
             leaveAndComeBack();
             handOver.end();
         }
         watchJoining();
+    }
+
+    private void watchFitness() {
+        final long nowNs = System.nanoTime();
+        if (nowNs - nextFitnessNs < 0) {
+            return;
+        }
+        nextFitnessNs = nowNs + FITNESS_INTERVAL_NS;
+        final LeaderFitness.Fault fault =
+                fitness.check(core.isLeading(), statuses.current(nowNs), nowNs, System.currentTimeMillis());
+        if (fault != null && canOthersElect()) {
+            LOGGER.warn("member {} hands over the leadership: {}", ctx.memberId(), fault.text());
+            fitness.onHandOver(fault, nowNs);
+            handOver.resign();
+        }
     }
 
     private void watchJoining() {
@@ -143,9 +170,13 @@ public final class HandOverHost implements AutoCloseable {
     }
 
     /** Followers are heard of several times in that time, and one that is about to come back may do so. */
-    private void judge() {
+    private boolean canOthersElect() {
         others.forget();
-        if (!await(() -> others.heard() >= membersNeeded, ctx.elections().queryTimeoutNs())) {
+        return await(() -> others.heard() >= membersNeeded, ctx.elections().queryTimeoutNs());
+    }
+
+    private void judge() {
+        if (!canOthersElect()) {
             final int heard = others.heard();
             LOGGER.warn(
                     "member {} remains the leader: electing another takes {} other members, and {} are reachable",
@@ -165,8 +196,15 @@ public final class HandOverHost implements AutoCloseable {
         LOGGER.info("member {} leaves the cluster briefly so that another member is elected leader", ctx.memberId());
         core.leave();
         final boolean isLed = awaitSuccessor();
+        final boolean isDiskUsable =
+                await(() -> !fitness.isDiskHung(statuses.current(System.nanoTime())), DISK_TIMEOUT_NS);
         if (task.isEnded()) {
             return;
+        }
+        if (!isDiskUsable) {
+            throw new ServerException(
+                    "the disk of " + ctx.directory()
+                            + " is unresponsive, so this member cannot rejoin the cluster; repair the disk and restart the member");
         }
         core.join();
         LOGGER.info(

@@ -87,6 +87,12 @@ public final class MemberCore implements AutoCloseable {
         return current != null && !current.isElecting();
     }
 
+    /** Whether its consensus module leads, even if the service has not noticed. */
+    boolean isLeading() {
+        final ConsensusCounters current = counters;
+        return current != null && current.isLeading();
+    }
+
     /** Where it stands in an election; CLOSED: it leads or follows. */
     ElectionState electionStep() {
         final ConsensusCounters current = counters;

@@ -50,6 +50,7 @@ final class MemberCoordinator {
         this.hashes = new StateHashes(ctx, host.hashPublisher(), engine, replies);
         this.credentials = new CredentialReports(ctx, host.doors(), host.hashPublisher(), engine, replies);
         engine.troublesOfHost(credentials::addTo);
+        engine.memberStatusOfHost(host.statuses()::writeTo);
         this.moves = new MemberMoves(ctx, host.names(), engine, replies);
         this.chunkFeed = chunkFeed;
     }

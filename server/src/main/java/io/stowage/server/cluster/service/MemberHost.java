@@ -8,6 +8,7 @@ import io.stowage.server.cluster.datagram.MemberDoor;
 import io.stowage.server.cluster.leadership.HandOver;
 import io.stowage.server.cluster.leadership.MaintenanceWatch;
 import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.status.MemberStatuses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param failure       what stops the member.
  * @param figures       what others may see of it.
+ * @param statuses      what all members have reported.
  * @param handOver      how it lets another one lead.
  * @param maintenance   when it has to.
  * @param names         where the members are.
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public record MemberHost(
         MemberFailure failure,
         MemberFigures figures,
+        MemberStatuses statuses,
         HandOver handOver,
         MaintenanceWatch maintenance,
         MemberNames names,

@@ -55,6 +55,8 @@ import io.stowage.server.cluster.session.ArchiveAccess;
 import io.stowage.server.cluster.session.ClusterAuthenticator;
 import io.stowage.server.cluster.session.ClusterAuthorisation;
 import io.stowage.server.cluster.session.MemberCredentials;
+import io.stowage.server.cluster.status.MemberStatuses;
+import io.stowage.server.cluster.status.StatusExchange;
 import io.stowage.server.door.DoorHost;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalFailedException;
@@ -142,6 +144,7 @@ public final class MemberAssembly implements AutoCloseable {
         this.shared = new MemberHost(
                 failure,
                 figures,
+                new MemberStatuses(),
                 new HandOver(),
                 new MaintenanceWatch(ctx.node(), names.address(ctx.memberId())),
                 names,
@@ -162,6 +165,7 @@ public final class MemberAssembly implements AutoCloseable {
                 directory(CLUSTER),
                 shared.handOver(),
                 core,
+                shared.statuses(),
                 figures::logPosition,
                 failure::stop,
                 this::onTerminated));
@@ -193,6 +197,7 @@ public final class MemberAssembly implements AutoCloseable {
                     new MemberLeadership(this, host.keep(PeerWatch.start(ctx, errors))),
                     door == null ? null : new DoorHost.ChunkWay(door.link(), door));
         }
+        host.keep(StatusExchange.start(ctx, host, shared.statuses(), core::hasLeader, figures::logPosition));
     }
 
     private String obstacle() {

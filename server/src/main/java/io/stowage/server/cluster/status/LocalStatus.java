@@ -1,0 +1,50 @@
+package io.stowage.server.cluster.status;
+
+import io.aeron.Aeron;
+import io.aeron.Subscription;
+import io.aeron.logbuffer.FragmentHandler;
+import io.stowage.codecs.wire.DriverTime;
+import io.stowage.codecs.wire.MemberStatus;
+import io.stowage.server.IdleStrategyKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.IdleStrategy;
+
+/** Reads what a member on this machine knows about all members, through its media driver. That needs no session, and no leader. */
+public final class LocalStatus {
+    static final String CHANNEL = "aeron:ipc?term-length=64k|mtu=4k";
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long CONNECT_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long DRIVER_TIMEOUT_MS = 3_000;
+    private static final ErrorHandler SILENT = error -> {};
+
+    private LocalStatus() {}
+
+    /** Empty if the member does not answer, or is older than version 0.5. */
+    public static List<MemberStatus> read(final String aeronDirectory) {
+        final List<MemberStatus> statuses = new ArrayList<>();
+        final FragmentHandler handler =
+                (buffer, offset, length, header) -> statuses.addAll(StatusFrame.rows(buffer, offset, length));
+        try (Aeron aeron = Aeron.connect(new Aeron.Context()
+                .aeronDirectoryName(aeronDirectory)
+                .epochClock(new DriverTime(aeronDirectory))
+                .driverTimeoutMs(DRIVER_TIMEOUT_MS)
+                .useConductorAgentInvoker(true)
+                .errorHandler(SILENT)
+                .subscriberErrorHandler(SILENT))) {
+            final Subscription subscription = aeron.addSubscription(CHANNEL, StatusChannel.STREAM_ID);
+            final IdleStrategy idle = IdleStrategyKind.SLEEP.create();
+            final long startNs = System.nanoTime();
+            while (!aeron.isClosed()
+                    && subscription.poll(handler, 1) == 0
+                    && System.nanoTime() - startNs < (subscription.isConnected() ? TIMEOUT_NS : CONNECT_TIMEOUT_NS)) {
+                idle.idle(aeron.conductorAgentInvoker().invoke());
+            }
+            return statuses;
+        } catch (final RuntimeException hasStopped) {
+            return List.of();
+        }
+    }
+}

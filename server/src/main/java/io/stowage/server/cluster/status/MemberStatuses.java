@@ -1,0 +1,76 @@
+package io.stowage.server.cluster.status;
+
+import io.stowage.codecs.MemberStatusReplyEncoder;
+import io.stowage.codecs.wire.MemberStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+
+/** The latest report of each member, this one included, with its lag. One thread writes; any thread reads, without blocking. */
+public final class MemberStatuses {
+    static final long VALID_NS = TimeUnit.SECONDS.toNanos(3);
+
+    /** Ten minutes or more. */
+    private static final int MAX_SAMPLES = 1_200;
+
+    private final Map<Integer, Report> reports = new ConcurrentSkipListMap<>();
+
+    /** When the most advanced member was first known to have reached a position. */
+    private final NavigableMap<Long, Long> reachedAtNs = new TreeMap<>();
+
+    private record Report(MemberStatus status, long receivedNs) {}
+
+    /** No member has reported yet. */
+    public MemberStatuses() {}
+
+    /** In the order of the ids. A member without a recent report is left out. */
+    public List<MemberStatus> current(final long nowNs) {
+        return reports.values().stream()
+                .filter(report -> nowNs - report.receivedNs() < VALID_NS)
+                .map(Report::status)
+                .toList();
+    }
+
+    /** Writes the rows of a reply. */
+    public void writeTo(final MemberStatusReplyEncoder reply) {
+        StatusFrame.writeRows(reply, current(System.nanoTime()));
+    }
+
+    /** The lag is fixed on arrival, so that the age of a report does not count as lag. */
+    void accept(final MemberStatus status, final long nowNs) {
+        final Map.Entry<Long, Long> missed = reachedAtNs.higherEntry(status.logPosition());
+        final MemberStatus withLag = new MemberStatus(
+                status.member(),
+                status.joined(),
+                status.logPosition(),
+                missed == null ? 0 : reachedAtNs.lastKey() - status.logPosition(),
+                missed == null ? 0 : TimeUnit.NANOSECONDS.toMillis(nowNs - missed.getValue()),
+                status.freeBytes(),
+                status.minFreeBytes(),
+                status.flushMicros(),
+                status.diskSlow(),
+                status.certificateExpiryMs(),
+                status.certificateLacksName(),
+                status.possibleLossMs());
+        reports.put(status.member(), new Report(withLag, nowNs));
+    }
+
+    /** Records the highest position, against which later reports are measured. */
+    void samplePosition(final long nowNs) {
+        current(nowNs).stream()
+                .filter(MemberStatus::joined)
+                .mapToLong(MemberStatus::logPosition)
+                .max()
+                .ifPresent(highest -> {
+                    // A position that no member confirms any more must not make all of them lag.
+                    reachedAtNs.tailMap(highest, false).clear();
+                    reachedAtNs.putIfAbsent(highest, nowNs);
+                });
+        if (reachedAtNs.size() > MAX_SAMPLES) {
+            reachedAtNs.pollFirstEntry();
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.stowage.server.cluster.status;
+
+import io.aeron.exceptions.AeronException;
+import io.aeron.logbuffer.Header;
+import io.stowage.codecs.wire.MemberStatus;
+import io.stowage.server.Host;
+import io.stowage.server.PeriodicTask;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.config.Key;
+import io.stowage.server.door.TlsDoor;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends this member's status to the others, and collects theirs. Its thread never touches the disk, so it also reports a disk that hangs. */
+public final class StatusExchange implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(StatusExchange.class);
+    private static final long POLL_INTERVAL_MS = 100;
+    private static final long REPORT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long RETRY_MS = 1_000;
+    private static final long CLOSE_TIMEOUT_MS = 5_000;
+
+    private final ClusterMemberContext ctx;
+    private final MemberStatuses statuses;
+    private final BooleanSupplier isJoined;
+    private final LongSupplier logPosition;
+    private final @Nullable TlsDoor tls;
+    private final String serverName;
+    private final DiskProbe disk;
+    private final PeriodicTask task;
+    private volatile @Nullable StatusChannel channel;
+    private long nextReportNs = System.nanoTime();
+    private boolean hasFailed;
+
+    private StatusExchange(
+            final ClusterMemberContext ctx,
+            final Host host,
+            final MemberStatuses statuses,
+            final BooleanSupplier isJoined,
+            final LongSupplier logPosition) {
+        this.ctx = ctx;
+        this.statuses = statuses;
+        this.isJoined = isJoined;
+        this.logPosition = logPosition;
+        tls = host.tls();
+        final String configured = ctx.config().text(Key.TLS_MEMBER_NAME).strip();
+        serverName = configured.isEmpty() ? ctx.members().member(ctx.memberId()).host() : configured;
+        disk = new DiskProbe(ctx.directory(), host.errors());
+        task = new PeriodicTask("stowage-member-status", POLL_INTERVAL_MS, this::exchange, host.errors());
+    }
+
+    /** Starts reporting, once the host has opened its TLS listener. Close it before the media driver. */
+    public static StatusExchange start(
+            final ClusterMemberContext ctx,
+            final Host host,
+            final MemberStatuses statuses,
+            final BooleanSupplier isJoined,
+            final LongSupplier logPosition) {
+        final StatusExchange exchange = new StatusExchange(ctx, host, statuses, isJoined, logPosition);
+        exchange.disk.start();
+        exchange.task.start();
+        return exchange;
+    }
+
+    private void exchange() {
+        try {
+            final StatusChannel open = channel;
+            if (open != null && open.poll(this::onFrame)) {
+                open.sendLocally(() -> StatusFrame.encode(ctx.clusterId(), statuses.current(System.nanoTime())));
+            } else {
+                disconnect();
+            }
+            final long nowNs = System.nanoTime();
+            if (nowNs - nextReportNs >= 0) {
+                nextReportNs = nowNs + REPORT_INTERVAL_NS;
+                report(nowNs);
+                hasFailed = false;
+            }
+        } catch (final AeronException e) {
+            if (!hasFailed && !task.isEnded()) {
+                LOGGER.warn("cannot exchange status reports with the other members; retrying: {}", e.getMessage());
+            }
+            hasFailed = true;
+            disconnect();
+            task.pause(RETRY_MS);
+        }
+    }
+
+    private void report(final long nowNs) {
+        final MemberStatus own = new MemberStatus(
+                ctx.memberId(),
+                isJoined.getAsBoolean(),
+                logPosition.getAsLong(),
+                0,
+                0,
+                disk.freeBytes(),
+                ctx.journal().minFreeBytes(),
+                disk.latency().micros(nowNs),
+                disk.latency().isSlow(nowNs),
+                tls == null ? 0 : tls.expiry().toEpochMilli(),
+                tls != null && !tls.isCertifiedFor(serverName),
+                disk.possibleLossMs());
+        statuses.accept(own, nowNs);
+        statuses.samplePosition(nowNs);
+
+        final StatusChannel open = Objects.requireNonNullElseGet(channel, () -> new StatusChannel(ctx));
+        channel = open;
+        open.send(StatusFrame.encode(ctx.clusterId(), List.of(own)), System.nanoTime());
+    }
+
+    private void onFrame(final DirectBuffer buffer, final int offset, final int length, final Header ignored) {
+        final MemberStatus status = StatusFrame.decode(ctx.clusterId(), buffer, offset, length);
+        if (status != null && status.member() != ctx.memberId() && ctx.members().indexOf(status.member()) >= 0) {
+            statuses.accept(status, System.nanoTime());
+        }
+    }
+
+    private void disconnect() {
+        CloseHelper.close(channel);
+        channel = null;
+    }
+
+    @Override
+    public void close() {
+        task.close(CLOSE_TIMEOUT_MS);
+        disconnect();
+        disk.close();
+    }
+}

@@ -1,0 +1,82 @@
+package io.stowage.server.health;
+
+import io.stowage.codecs.wire.MemberStatus;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Findings from the members' status reports. A member without a report has none. */
+final class MemberFindings {
+    private static final long LAGGING_MS = 30_000;
+
+    private MemberFindings() {}
+
+    static void add(final List<Finding> findings, final Observation seen) {
+        addFullDisks(findings, seen);
+        addIfAny(
+                findings,
+                HealthCode.MEMBER_DISK_SLOW,
+                " with a slow or unresponsive disk",
+                concerns(seen, MemberStatus::diskSlow, each -> "flush latency " + Figures.latency(each.flushMicros())));
+        addIfAny(
+                findings,
+                HealthCode.MEMBER_LAGGING,
+                " behind in the replicated log",
+                concerns(
+                        seen,
+                        each -> each.lagMs() >= LAGGING_MS,
+                        each -> Figures.bytes(each.lagBytes()) + " and at least " + Figures.duration(each.lagMs())
+                                + " behind"));
+        addIfAny(
+                findings,
+                HealthCode.CERTIFICATE_NAME_MISMATCH,
+                " with a certificate that lacks the member's host name",
+                concerns(seen, MemberStatus::certificateLacksName, each -> ""));
+        final long lossMs = seen.memberStatus().stream()
+                .mapToLong(MemberStatus::possibleLossMs)
+                .max()
+                .orElse(0);
+        if (lossMs != 0) {
+            findings.add(Finding.of(
+                    HealthCode.ENTRIES_MAY_BE_LOST,
+                    "the newest commands before " + Instant.ofEpochMilli(lossMs).truncatedTo(ChronoUnit.SECONDS)
+                            + " may have been lost in a power cut",
+                    concerns(seen, each -> each.possibleLossMs() != 0, each -> "")));
+        }
+    }
+
+    /** The server that answers reports its own disk in more detail, also if it is standalone or of an older version. */
+    private static void addFullDisks(final List<Finding> findings, final Observation seen) {
+        final ServerDisk own = ServerDisk.full(seen).orElse(null);
+        final List<Concern> full = concerns(
+                seen,
+                MemberStatus::isDiskNearlyFull,
+                each -> Figures.bytes(each.freeBytes()) + " free, " + Figures.bytes(each.minFreeBytes())
+                        + " are needed");
+        if (own != null
+                && full.stream().allMatch(each -> each.id() == own.trouble().subject())) {
+            findings.add(own.finding());
+        } else {
+            addIfAny(findings, HealthCode.SERVER_DISK_FULL, " with a nearly full disk", full);
+        }
+    }
+
+    private static List<Concern> concerns(
+            final Observation seen,
+            final Predicate<MemberStatus> isAffected,
+            final Function<MemberStatus, String> detail) {
+        return seen.memberStatus().stream()
+                .filter(isAffected)
+                .map(each -> new Concern("member", each.member(), "", detail.apply(each)))
+                .toList();
+    }
+
+    private static void addIfAny(
+            final List<Finding> findings, final HealthCode code, final String what, final List<Concern> members) {
+        if (!members.isEmpty()) {
+            findings.add(Finding.of(code, Figures.count(members.size(), "member") + what, members));
+        }
+    }
+}
