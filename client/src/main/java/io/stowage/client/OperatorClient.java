@@ -95,7 +95,8 @@ public final class OperatorClient extends OperatorCommands implements Agent, Aut
      * @return how much was done; 0 for nothing.
      */
     public int poll() {
-        return link.poll(frameHandler) + pending.repeat(link) + pending.endExpired(clock.nanoTime());
+        // A command that has timed out must not be resent to a new leader.
+        return link.poll(frameHandler) + pending.endExpired(clock.nanoTime()) + pending.repeat(link);
     }
 
     @Override

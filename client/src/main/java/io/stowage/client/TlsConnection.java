@@ -96,8 +96,9 @@ final class TlsConnection {
             return heardCount.get();
         }
 
-        /** Ends the connection for all its streams. */
+        /** Ends the connection for all its streams, and discards what the server has not received. */
         void breakOff(final String why) {
+            socket.discardUnsentOnClose();
             fail(why);
         }
 

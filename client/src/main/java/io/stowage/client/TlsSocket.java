@@ -156,4 +156,13 @@ final class TlsSocket implements AutoCloseable {
             CloseHelper.quietClose(channel);
         }
     }
+
+    /** Otherwise the kernel keeps retransmitting after the close, and old commands could arrive after those of the next connection. */
+    void discardUnsentOnClose() {
+        try {
+            channel.setOption(StandardSocketOptions.SO_LINGER, 0);
+        } catch (final IOException closed) {
+            // It is closed already.
+        }
+    }
 }

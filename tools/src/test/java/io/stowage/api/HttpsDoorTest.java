@@ -466,6 +466,95 @@ class HttpsDoorTest {
     }
 
     @Test
+    void shouldDropACommandThatWasAdmittedBeforeAnElection() {
+        final ElectedAgain leadership = electable(41);
+        final String line = reserve(41, 1, 1);
+        final RawHttps caller = begin(manager, line.length(), 100);
+
+        leadership.elect();
+
+        assertThat(caller.send(line).read().complaint()).startsWith("503 the request was dropped");
+        assertThat(pendingExtents(41)).isZero();
+    }
+
+    @Test
+    void shouldDropACommandThatTheNetworkMayHaveDelayedAcrossAnElection() {
+        final ElectedAgain leadership = electable(42);
+        final RawHttps writer = connect();
+        final RawHttps reader = connect();
+        writer.post(STATUS, manager);
+        reader.post(STATUS, manager);
+
+        leadership.elect();
+
+        assertThat(reader.post(STATUS, manager).status()).isEqualTo(200);
+        assertThat(writer.post(reserve(42, 1, 1), manager).status()).isEqualTo(503);
+        assertThat(pendingExtents(42)).isZero();
+        assertThat(writer.post(reserve(42, 1, 1), manager).status()).isEqualTo(200);
+    }
+
+    @Test
+    void shouldPassNoCommandToAnotherLeader() {
+        final ElectedAgain leadership = electable(43);
+
+        // The session ends at the standalone server, which is not member 1.
+        leadership.ownMember = 1;
+        assertThat(connect().post(reserve(43, 1, 1), manager).status()).isEqualTo(503);
+
+        leadership.ownMember = -1;
+        assertThat(pendingExtents(43)).isZero();
+    }
+
+    private ElectedAgain electable(final int em) {
+        final ElectedAgain leadership = new ElectedAgain();
+        final DoorHost real = server.host();
+        final DoorHost member =
+                new DoorHost(real.context(), real.clusterId(), "aeron:ipc", leadership, null, real.errors());
+        server.replace(host -> new HttpsDoor(member, ""));
+        opened.add(() -> {
+            server.replace(host -> new HttpsDoor(host, ""));
+            member.close();
+        });
+        assertThat(connect().post(connectEm(em, 1), manager).status()).isEqualTo(200);
+        return leadership;
+    }
+
+    /** Leads whenever it is asked. */
+    private static final class ElectedAgain implements DoorHost.Leadership {
+        volatile int ownMember = -1;
+        private volatile long electedNs = System.nanoTime();
+
+        void elect() {
+            electedNs = System.nanoTime();
+        }
+
+        @Override
+        public boolean isLeading() {
+            return true;
+        }
+
+        @Override
+        public boolean hasLedSince(final long timeNs) {
+            return timeNs - electedNs >= 0;
+        }
+
+        @Override
+        public int ownMember() {
+            return ownMember;
+        }
+
+        @Override
+        public int leaderMember() {
+            return ownMember;
+        }
+
+        @Override
+        public String doorOf(final int member, final int ownPort) {
+            return "";
+        }
+    }
+
+    @Test
     void shouldReserveOnceWhereAConnectionIsCut() {
         final String key = "Idempotency-Key: cut";
         final String line = reserve(13, 1, 1);
@@ -592,7 +681,7 @@ class HttpsDoorTest {
     @Test
     void shouldSayThatAnOutcomeIsUnknownWhereNoAnswerComes() {
         final AtomicBoolean givesUp = new AtomicBoolean();
-        try (KeptSession session = new KeptSession(() -> server.host().newSession(Role.OPERATOR), LONG, givesUp::get)) {
+        try (KeptSession session = new KeptSession(server.host(), new Speaker(Role.OPERATOR, 0), LONG, givesUp::get)) {
             new Conversation(session, new Speaker(Role.OPERATOR, 0), 1, 0)
                     .queries()
                     .status();

@@ -66,6 +66,9 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** Most clients read only when they have sent all of their body, however slow the link: closed before, they see no reason. */
     private boolean mayStillSend;
 
+    /** When the connection was accepted or last answered. The next request is no older, however long the network has delayed it. */
+    private long idleSinceNs;
+
     private @Nullable Future<?> deadline;
 
     HttpsConnection(final HttpsDoor door, final Caller caller, final RequestDecoder decoder, final HttpsLimits limits) {
@@ -73,6 +76,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         this.caller = caller;
         this.decoder = decoder;
         this.limits = limits;
+        this.idleSinceNs = caller.acceptedNs();
     }
 
     static RequestDecoder newDecoder(final HttpsLimits limits) {
@@ -131,7 +135,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void onHead(final ChannelHandlerContext context, final HttpRequest head) {
         keepsAlive = head.protocolVersion().equals(HttpVersion.HTTP_1_1) && HttpUtil.isKeepAlive(head);
-        final HttpsDoor.Admitted admitted = door.admit(head, caller);
+        final HttpsDoor.Admitted admitted = door.admit(head, caller, idleSinceNs);
         request = admitted;
         state = State.READING;
         declaredBytes = HttpUtil.getContentLength(head, 0L);
@@ -184,6 +188,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         answer.headers().forEach(response.headers()::set);
         HttpUtil.setKeepAlive(response, !isLast);
         state = State.WRITING;
+        idleSinceNs = System.nanoTime();
         closeAfter(limits.patience(), context);
         final var _ = context.writeAndFlush(response).addListener(written -> {
             leave();

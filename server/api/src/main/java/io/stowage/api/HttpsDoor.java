@@ -38,7 +38,7 @@ public final class HttpsDoor implements HttpsSide {
     private final EventFeed events;
 
     /** A request that was let in, and has a place until that is left. */
-    record Admitted(List<Role> roles, RequestHead head, String target, Share.Place place) {}
+    record Admitted(List<Role> roles, RequestHead head, String target, Share.Place place, long sentAfterNs) {}
 
     /** The configuration is the text of the server's settings, which a backup includes. */
     public HttpsDoor(final DoorHost host, final String configuration) {
@@ -58,12 +58,7 @@ public final class HttpsDoor implements HttpsSide {
                 TimeUnit.NANOSECONDS,
                 new SynchronousQueue<>(),
                 Thread.ofPlatform().daemon().name(THREAD_NAME).factory());
-        sessions = new KeptSessions(
-                speaker -> host.newSession(speaker.role())
-                        .senderId(speaker.sender())
-                        .incarnation(1),
-                limits,
-                threads);
+        sessions = new KeptSessions(host, limits, threads);
         requests = new HttpsRequests(sessions, limits);
         cluster = new ClusterRequests(host, limits, configuration);
         events = new EventFeed(host);
@@ -76,7 +71,7 @@ public final class HttpsDoor implements HttpsSide {
     }
 
     /** Looks at the headers of a request, before any of its body is kept. On the door's thread. */
-    Admitted admit(final HttpRequest request, final Caller caller) {
+    Admitted admit(final HttpRequest request, final Caller caller, final long sentAfterNs) {
         final List<Role> roles = credentials.rolesOf(request.headers(), caller.address(), caller.certified());
         caller.admit();
         final RequestHead head = RequestHead.of(request);
@@ -86,7 +81,7 @@ public final class HttpsDoor implements HttpsSide {
         final Share share = head.isForEvents()
                 ? pollShares.computeIfAbsent(roles.getFirst(), role -> new Share(limits, EventFeed.MAX_POLLS))
                 : shares.computeIfAbsent(roles.getFirst(), role -> new Share(limits, limits.requests()));
-        return new Admitted(roles, head, request.uri(), share.enter());
+        return new Admitted(roles, head, request.uri(), share.enter(), sentAfterNs);
     }
 
     /** Does not wait. Whatever happens, there is an answer. */
@@ -113,7 +108,7 @@ public final class HttpsDoor implements HttpsSide {
         }
         return head.isForDescription()
                 ? OpenApi.answer()
-                : requests.answer(request.roles(), head, body, request.place());
+                : requests.answer(request.roles(), head, body, request.place(), request.sentAfterNs());
     }
 
     /** Nothing was done, and the reason that it gives, such as a session that could not be opened, would mislead. */

@@ -35,8 +35,14 @@ final class HttpsRequests {
      * The answer, whose bytes the place holds from then on.
      *
      * @param roles of the caller, the mightiest first. That one speaks, unless the line is for another of them.
+     * @param sentAfterNs the earliest time at which the caller can have sent it. A late query does no harm, so it matters only for commands.
      */
-    Answer answer(final List<Role> roles, final RequestHead head, final byte[] body, final Share.Place place) {
+    Answer answer(
+            final List<Role> roles,
+            final RequestHead head,
+            final byte[] body,
+            final Share.Place place,
+            final long sentAfterNs) {
         try {
             final RequestLine line = head.line(body);
             final Speaker speaker = Speaker.of(roles.contains(line.role()) ? line.role() : roles.getFirst(), line);
@@ -44,7 +50,7 @@ final class HttpsRequests {
             final Function<KeptSession, Answer> work = isQuery || head.key().isEmpty()
                     ? session -> run(line, speaker, conversation(session, speaker))
                     : session -> runOnce(line, speaker, head.key(), session);
-            final Answer answer = sessions.with(speaker, work);
+            final Answer answer = sessions.with(speaker, isQuery ? System.nanoTime() : sentAfterNs, work);
             if (isQuery) {
                 place.hold(answer.body().length);
             } else {

@@ -2,7 +2,6 @@ package io.stowage.api;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.stowage.client.AsyncConnect;
-import io.stowage.client.SessionContext;
 import io.stowage.client.StowageClient;
 import io.stowage.client.StowageException;
 import io.stowage.client.frame.FrameHandler;
@@ -13,9 +12,9 @@ import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.wire.Templates;
+import io.stowage.server.door.DoorHost;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -35,7 +34,8 @@ final class KeptSession implements AutoCloseable {
     /** Nobody is there to be told of events. */
     private static final FrameHandler DROP = (frame, offset, length) -> true;
 
-    private final Supplier<SessionContext> contexts;
+    private final DoorHost host;
+    private final Speaker speaker;
     private final Duration timeout;
     private final BooleanSupplier isStopping;
     private final IdleStrategy idle = new BackoffIdleStrategy(0, 0, FIRST_PAUSE_NS, LONGEST_PAUSE_NS);
@@ -43,11 +43,19 @@ final class KeptSession implements AutoCloseable {
     private final ReplyHeaderDecoder replyHeader = new ReplyHeaderDecoder();
     private @Nullable StowageClient client;
     private @Nullable DirectBuffer reply;
+    private long openedNs;
+    private long sentAfterNs;
 
-    KeptSession(final Supplier<SessionContext> contexts, final Duration timeout, final BooleanSupplier isStopping) {
-        this.contexts = contexts;
+    KeptSession(final DoorHost host, final Speaker speaker, final Duration timeout, final BooleanSupplier isStopping) {
+        this.host = host;
+        this.speaker = speaker;
         this.timeout = timeout;
         this.isStopping = isStopping;
+    }
+
+    /** The next frames belong to a request that its caller sent after this time. They are refused unless the host has led since. */
+    void beginRequest(final long timeNs) {
+        sentAfterNs = timeNs;
     }
 
     /** Sends a frame under a correlation id, with the cluster filled in unless it names one. Returns a copy of the reply. */
@@ -66,7 +74,7 @@ final class KeptSession implements AutoCloseable {
         return await(open, correlationId);
     }
 
-    /** Keeps the session open, and lets go of one that was lost. */
+    /** Keeps the session open, and closes one that was lost or belongs to an earlier leadership. */
     void poll() {
         final StowageClient open = client;
         if (open != null) {
@@ -74,7 +82,7 @@ final class KeptSession implements AutoCloseable {
             do {
                 work = open.poll(DROP);
             } while (work > 1);
-            if (open.state() != StowageClient.State.OPEN) {
+            if (open.state() != StowageClient.State.OPEN || !host.maySubmit(open, openedNs)) {
                 close();
             }
         }
@@ -91,9 +99,16 @@ final class KeptSession implements AutoCloseable {
     }
 
     private StowageClient connect() {
-        try (AsyncConnect connect = StowageClient.asyncConnect(contexts.get().connectTimeoutNs(timeout.toNanos()))) {
+        openedNs = System.nanoTime();
+        try (AsyncConnect connect = StowageClient.asyncConnect(host.newSession(speaker.role())
+                .senderId(speaker.sender())
+                .incarnation(1)
+                .connectTimeoutNs(timeout.toNanos()))) {
             idle.reset();
             while (!isStopping.getAsBoolean()) {
+                if (!host.hasLedSince(sentAfterNs)) {
+                    throw leaderChanged();
+                }
                 final StowageClient open = connect.poll();
                 if (open != null) {
                     return open;
@@ -110,7 +125,7 @@ final class KeptSession implements AutoCloseable {
     private void send(final StowageClient open, final DirectBuffer frame, final int length) {
         final long beganNs = System.nanoTime();
         idle.reset();
-        for (long code = open.offer(frame, 0, length); code < 0; code = open.offer(frame, 0, length)) {
+        for (long code = offer(open, frame, length); code < 0; code = offer(open, frame, length)) {
             if (code == OfferCode.FRAME_TOO_LONG) {
                 throw Refused.malformed(
                         HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
@@ -125,10 +140,21 @@ final class KeptSession implements AutoCloseable {
         }
     }
 
+    private long offer(final StowageClient open, final DirectBuffer frame, final int length) {
+        if (!host.maySubmit(open, sentAfterNs)) {
+            throw leaderChanged();
+        }
+        return open.offer(frame, 0, length);
+    }
+
+    private static Refused leaderChanged() {
+        return Refused.busy("the request was dropped, because it may have been sent before the last election");
+    }
+
     /** A session that owes a reply is closed: a repeat of the request has the same correlation id, and must not get that one. */
     private DirectBuffer await(final StowageClient open, final long correlationId) {
         final long beganNs = System.nanoTime();
-        final int leader = open.leaderMember();
+
         final FrameHandler take = (frame, offset, length) -> take(correlationId, frame, offset, length);
         idle.reset();
         while (true) {
@@ -138,11 +164,11 @@ final class KeptSession implements AutoCloseable {
                 reply = null;
                 return taken;
             }
-            final boolean isNewLeader = open.leaderMember() != leader;
-            if (isNewLeader || isOver(open, beganNs)) {
+            final boolean isDeposed = work == 0 && !host.maySubmit(open, sentAfterNs);
+            if (isDeposed || isOver(open, beganNs)) {
                 close();
                 throw Refused.unknown(
-                        isNewLeader ? "another member took the lead before an answer came" : "no answer came");
+                        isDeposed ? "this member lost the leadership before an answer came" : "no answer came");
             }
             idle.idle(work);
         }

@@ -1,6 +1,6 @@
 package io.stowage.api;
 
-import io.stowage.client.SessionContext;
+import io.stowage.server.door.DoorHost;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ final class KeptSessions {
     private static final Logger LOG = LoggerFactory.getLogger(KeptSessions.class);
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private final Function<Speaker, SessionContext> contexts;
+    private final DoorHost host;
     private final HttpsLimits limits;
     private final Executor threads;
 
@@ -46,14 +46,14 @@ final class KeptSessions {
         }
     }
 
-    KeptSessions(final Function<Speaker, SessionContext> contexts, final HttpsLimits limits, final Executor threads) {
-        this.contexts = contexts;
+    KeptSessions(final DoorHost host, final HttpsLimits limits, final Executor threads) {
+        this.host = host;
         this.limits = limits;
         this.threads = threads;
     }
 
-    /** Waits for the speaker's session, and has it alone for the work. */
-    Answer with(final Speaker speaker, final Function<KeptSession, Answer> work) {
+    /** Waits for the speaker's session, and has it alone for the work. The time is that of {@link KeptSession#beginRequest}. */
+    Answer with(final Speaker speaker, final long sentAfterNs, final Function<KeptSession, Answer> work) {
         final List<Kept> displaced = new ArrayList<>();
         final Kept one = enter(speaker, displaced);
         try {
@@ -62,6 +62,7 @@ final class KeptSessions {
                 throw Refused.busy("earlier requests of this sender are not answered yet");
             }
             try {
+                one.session.beginRequest(sentAfterNs);
                 return work.apply(one.session);
             } finally {
                 one.turn.unlock();
@@ -90,7 +91,7 @@ final class KeptSessions {
         Kept one = kept.get(speaker);
         if (one == null) {
             makeRoom(speaker, displaced);
-            one = new Kept(new KeptSession(() -> contexts.apply(speaker), limits.timeout(), () -> isStopping));
+            one = new Kept(new KeptSession(host, speaker, limits.timeout(), () -> isStopping));
         }
         kept.putLast(speaker, one);
         one.users++;

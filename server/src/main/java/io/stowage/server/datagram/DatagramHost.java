@@ -18,6 +18,11 @@ public interface DatagramHost {
      */
     boolean isServing();
 
+    /** Whether a session is still served. It ends with the leadership in which it was opened, even if this member is elected again. */
+    default boolean serves(final long sessionId) {
+        return isServing();
+    }
+
     /** Gives a number to a session. */
     long newSessionId();
 

@@ -164,7 +164,7 @@ final class DatagramSessions implements MessageHandler {
     private boolean onFrame(final InetSocketAddress from, final int length) {
         final long id = frame.getLong(MessageHeaderDecoder.ENCODED_LENGTH, DatagramDecoder.BYTE_ORDER);
         final DatagramSession session = byId.get(id);
-        if (session == null || !host.isServing()) {
+        if (session == null || !host.serves(id)) {
             // The client finds another session, with the leader, before it says more.
             if (strangers.allow(from.getAddress(), nowNs)) {
                 outlet.send(in, DatagramSeal.FRAME_OFFSET, from);

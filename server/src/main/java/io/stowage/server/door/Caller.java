@@ -43,7 +43,8 @@ public final class Caller {
         return channel;
     }
 
-    long acceptedNs() {
+    /** When its connection was accepted, by {@link System#nanoTime}. */
+    public long acceptedNs() {
         return acceptedNs;
     }
 }

@@ -2,6 +2,7 @@ package io.stowage.server.door;
 
 import io.aeron.Aeron;
 import io.stowage.client.SessionContext;
+import io.stowage.client.StowageClient;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.server.datagram.DatagramHost;
@@ -37,6 +38,16 @@ public final class DoorHost implements AutoCloseable {
 
         /** Whether this host does. Asked in every turn of the door. */
         boolean isLeading();
+
+        /** Whether this host has led without interruption since a time of {@link System#nanoTime}. */
+        default boolean hasLedSince(final long timeNs) {
+            return isLeading();
+        }
+
+        /** This member's number; -1 if this is no cluster. */
+        default int ownMember() {
+            return DatagramHost.STANDALONE;
+        }
 
         /** The member that does; -1: none is known or heard, or this is no cluster. */
         int leaderMember();
@@ -110,6 +121,23 @@ public final class DoorHost implements AutoCloseable {
     /** Whether clients are served here; else they are sent on to {@link #doorOf} the {@link #leaderMember}. */
     public boolean isLeading() {
         return leadership.isLeading();
+    }
+
+    /**
+     * Whether this host has led without interruption since a time of {@link System#nanoTime}. If not, a command that may be that old must be
+     * dropped: another leader may have acknowledged newer ones.
+     */
+    public boolean hasLedSince(final long timeNs) {
+        return leadership.hasLedSince(timeNs);
+    }
+
+    /**
+     * Whether a command that its client sent after the given time may be offered to a {@link #newSession session with this host}. Such a
+     * session follows a new leader, possibly before this member knows that it was deposed. Do not poll it between this check and the offer: the
+     * frame then carries the checked term, and no leader of another term accepts it.
+     */
+    public boolean maySubmit(final StowageClient session, final long sentAfterNs) {
+        return session.leaderMember() == leadership.ownMember() && hasLedSince(sentAfterNs);
     }
 
     /** -1: none is known, or this is no cluster. */

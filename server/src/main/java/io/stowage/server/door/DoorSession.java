@@ -19,6 +19,9 @@ final class DoorSession {
     final long id;
     final ClientClaim claim;
 
+    /** It lasts only as long as the host has led since this time. */
+    final long beganNs = System.nanoTime();
+
     /** Of the challenge that it has to answer; null: none. */
     byte @Nullable [] nonce;
 

@@ -41,6 +41,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
             ResultCode.NOT_READY, Reason.NONE, "the first frames have to be ConnectRequest and ChallengeResponse");
 
     private final FrameSide side;
+    private final DoorHost host;
     private final FrameHandshakes handshakes;
     private final SessionContext settings;
     private final int maxCommandLength;
@@ -62,6 +63,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
 
     FrameConnection(final FrameSide side, final FrameHandshakes handshakes, final DoorHost host, final Caller caller) {
         this.side = side;
+        this.host = host;
         this.handshakes = handshakes;
         this.settings = host.context().sessions();
         this.maxCommandLength = host.context().maxCommandBytes();
@@ -174,6 +176,10 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
             if ((session == null || !handshakes.onProof(session, inView, offset, length)) && !isProved) {
                 close(NO_SESSION);
             }
+            return true;
+        }
+        if (!host.hasLedSince(session.beganNs)) {
+            end(session, FrameSide.LEADS_NO_LONGER);
             return true;
         }
         if (!session.isOpen()) {

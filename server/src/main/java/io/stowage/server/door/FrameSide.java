@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** All connections that speak in frames, and their ways to the engine: what the door's thread has to look after beside the sockets. */
 final class FrameSide {
-    private static final Refusal LEADS_NO_LONGER =
+    static final Refusal LEADS_NO_LONGER =
             new Refusal(ResultCode.NOT_LEADER, Reason.NONE, "this member is no longer the leader; reconnect");
 
     private final DoorHost host;

@@ -24,6 +24,7 @@ final class RelayedSession implements DoorSession.Way, FrameHandler {
     private static final int DRAIN_INTERVAL = 8;
 
     private final DoorSession session;
+    private final DoorHost host;
     private final AsyncConnect connect;
     private @Nullable StowageClient client;
     private int unanswered;
@@ -32,6 +33,7 @@ final class RelayedSession implements DoorSession.Way, FrameHandler {
     RelayedSession(final DoorSession session, final DoorHost host) {
         final ClientClaim claim = session.claim;
         this.session = session;
+        this.host = host;
         // The incarnation that counts is the one in each command.
         this.connect = StowageClient.asyncConnect(
                 host.newSession(claim.role()).senderId(claim.sender()).incarnation(1));
@@ -95,6 +97,10 @@ final class RelayedSession implements DoorSession.Way, FrameHandler {
 
     @Override
     public boolean offer(final DirectBuffer buffer, final int offset, final int length) {
+        if (client != null && !host.maySubmit(client, session.beganNs)) {
+            session.connection.end(session, FrameSide.LEADS_NO_LONGER);
+            return true;
+        }
         final long result = client == null ? OfferCode.NOT_CONNECTED : client.offer(buffer, offset, length);
         if (result > 0 && ++unanswered % DRAIN_INTERVAL == 0) {
             poll();

@@ -48,6 +48,17 @@ class DatagramSessionsTest {
     }
 
     @Test
+    void shouldDropAFrameOfASessionFromAnEarlierLeadership() {
+        final byte[] delayed = DoorFixture.sealed(door.open(HERE, 0), door.frames.keepAlive(DoorFixture.CHUNK));
+
+        door.firstSessionId = door.sessionCount + 1;
+
+        assertThat(door.hears(HERE, delayed, 1)).isFalse();
+        assertThat(door.passed()).isZero();
+        assertThat(door.sent.getLast()).as("the sign to reconnect").hasSize(DatagramSeal.FRAME_OFFSET);
+    }
+
+    @Test
     void shouldEndASessionThatWasGivenTwoIds() {
         door.open(HERE, 0);
 

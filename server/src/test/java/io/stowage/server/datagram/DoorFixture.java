@@ -46,6 +46,7 @@ final class DoorFixture implements DatagramHost {
     final FrameBuilder frames = new FrameBuilder().as(CLUSTER, Role.CHUNK, CHUNK);
     boolean isServing = true;
     long sessionCount;
+    long firstSessionId;
 
     static InetSocketAddress address(final int host) {
         try {
@@ -166,6 +167,11 @@ final class DoorFixture implements DatagramHost {
     @Override
     public boolean isServing() {
         return isServing;
+    }
+
+    @Override
+    public boolean serves(final long sessionId) {
+        return isServing && sessionId >= firstSessionId;
     }
 
     @Override

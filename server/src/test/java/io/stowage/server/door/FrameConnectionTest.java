@@ -14,11 +14,15 @@ import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.FrameBuilder;
 import io.stowage.server.RawTlsClient;
 import io.stowage.server.StandaloneServer;
+import io.stowage.server.session.ConnectFrame;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -31,7 +35,7 @@ class FrameConnectionTest {
             new StandaloneServer.Context(),
             CLUSTER,
             Protocol.IPC_CHANNEL,
-            DoorHost.Leadership.ALONE,
+            new ElectedAgain(),
             null,
             LangUtil::rethrowUnchecked));
     private final EmbeddedChannel channel = new EmbeddedChannel() {
@@ -41,6 +45,7 @@ class FrameConnectionTest {
         }
     };
     private boolean isClientReading;
+    private long electedNs = System.nanoTime();
 
     @Test
     void shouldKeepLittleForAStrangerThatAsksAndDoesNotRead() {
@@ -72,6 +77,43 @@ class FrameConnectionTest {
         assertThat(challengesSent()).isEqualTo(sent);
     }
 
+    @Test
+    void shouldEndASessionAfterAnElectionThatTheListenerDidNotSee() {
+        // given
+        final FrameConnection connection = side.accept(Objects.requireNonNull(new Connections(1).enter(channel, 0)));
+        channel.pipeline().addLast(connection);
+        final FrameBuilder frames = new FrameBuilder().as(CLUSTER, Role.CHUNK, 1);
+        final DirectBuffer request = frames.connect(Protocol.VERSION, 0, "");
+        final ConnectFrame connect = new ConnectFrame();
+        assertThat(connect.wrap(request, 0, request.capacity())).isTrue();
+        final DoorSession session = new DoorSession(connection, 0, 1, connect.claim(), 0);
+        final List<String> calls = new ArrayList<>();
+        session.way = new DoorSession.Way() {
+            @Override
+            public boolean offer(final DirectBuffer buffer, final int offset, final int length) {
+                return calls.add("offer");
+            }
+
+            @Override
+            public void close() {
+                calls.add("close");
+            }
+        };
+        connection.begin(session);
+        connection.proved();
+        connection.open(session, 1 << 10);
+        final byte[] command = RawTlsClient.framed(frames.keepAlive(1));
+        channel.pipeline().fireChannelRead(Unpooled.copiedBuffer(command));
+
+        // when
+        electedNs = session.beganNs + 1;
+        side.poll(0);
+        channel.pipeline().fireChannelRead(Unpooled.copiedBuffer(command));
+
+        // then
+        assertThat(calls).containsExactly("offer", "close");
+    }
+
     private int challengesSent() {
         final ByteBuf all = Unpooled.buffer();
         for (ByteBuf part = channel.readOutbound(); part != null; part = channel.readOutbound()) {
@@ -94,6 +136,29 @@ class FrameConnectionTest {
             if (isClientReading) {
                 context.flush();
             }
+        }
+    }
+
+    /** Leads whenever it is asked. */
+    private final class ElectedAgain implements DoorHost.Leadership {
+        @Override
+        public boolean isLeading() {
+            return true;
+        }
+
+        @Override
+        public boolean hasLedSince(final long timeNs) {
+            return timeNs - electedNs >= 0;
+        }
+
+        @Override
+        public int leaderMember() {
+            return 0;
+        }
+
+        @Override
+        public String doorOf(final int member, final int ownPort) {
+            return "";
         }
     }
 }

@@ -166,6 +166,11 @@ public final class ChunkFeed implements RequestSink, JournalState {
             closeSession();
             return 0;
         }
+        if (open.isLedByOtherThan(ctx.memberId())) {
+            // The session can learn of a new leader before the service does.
+            follow();
+            return 0;
+        }
         if (nowNs - nextKeepAliveNs >= 0) {
             nextKeepAliveNs = nowNs + KEEP_ALIVE_INTERVAL_NS;
             open.keepAlive();
@@ -198,7 +203,9 @@ public final class ChunkFeed implements RequestSink, JournalState {
 
     @Override
     public void addCommand(final long sessionId, final DirectBuffer source, final int offset, final int length) {
-        batch.add(sessionId, adapter.sender(), source, offset, length);
+        if (door.serves(sessionId)) {
+            batch.add(sessionId, adapter.sender(), source, offset, length);
+        }
     }
 
     @Override

@@ -31,6 +31,7 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
     private volatile boolean isServing;
     private volatile boolean isAskedFor;
     private volatile long newestStream;
+    private volatile long firstSessionId;
     private final AtomicInteger sessionCount = new AtomicInteger();
     private @Nullable DatagramDoor door;
 
@@ -103,6 +104,9 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
 
     /** By the service's thread, with the newest session of Aeron Cluster, of which one is newer than all that another leader knew. */
     void serve(final long newest) {
+        if (!isServing) {
+            firstSessionId = LogSession.ofDatagrams(newest, 0);
+        }
         if (newestStream != newest || !isServing) {
             newestStream = newest;
             isServing = true;
@@ -135,6 +139,11 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
             isAskedFor = true;
         }
         return isServing;
+    }
+
+    @Override
+    public boolean serves(final long sessionId) {
+        return isServing() && sessionId >= firstSessionId;
     }
 
     @Override

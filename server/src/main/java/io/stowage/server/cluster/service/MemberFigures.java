@@ -8,6 +8,7 @@ public final class MemberFigures {
     public static final int NO_LEADER = -1;
 
     private volatile Cluster.Role role = Cluster.Role.FOLLOWER;
+    private volatile long roleSinceNs;
     private volatile int leaderMember = NO_LEADER;
     private volatile long leaderTermId = -1;
     private final AtomicLong position = new AtomicLong();
@@ -20,7 +21,13 @@ public final class MemberFigures {
     }
 
     void role(final Cluster.Role value) {
+        roleSinceNs = System.nanoTime();
         role = value;
+    }
+
+    /** When the role last changed, by {@link System#nanoTime}. Read it after {@link #role}. A re-elected leader is a follower in between. */
+    public long roleSinceNs() {
+        return roleSinceNs;
     }
 
     public int leaderMember() {

@@ -115,6 +115,11 @@ public final class MemberSession implements EgressListener, AutoCloseable {
         return state;
     }
 
+    /** Whether it has found a leader other than the given member. */
+    public boolean isLedByOtherThan(final int member) {
+        return cluster != null && cluster.leaderMemberId() != member;
+    }
+
     /** Why it was lost; empty before. */
     public String lossText() {
         return lossText;

@@ -14,6 +14,16 @@ record MemberLeadership(MemberAssembly member, PeerWatch peers) implements DoorH
     }
 
     @Override
+    public boolean hasLedSince(final long timeNs) {
+        return isLeading() && timeNs - member.figures().roleSinceNs() >= 0;
+    }
+
+    @Override
+    public int ownMember() {
+        return member.context().memberId();
+    }
+
+    @Override
     public int leaderMember() {
         if (isLeading()) {
             return member.context().memberId();
