@@ -4,7 +4,9 @@ import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.exceptions.ActiveDriverException;
 import io.stowage.server.session.SessionContext;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.agrona.BitUtil;
 import org.agrona.ErrorHandler;
@@ -41,8 +43,10 @@ public final class EmbeddedDriver implements AutoCloseable {
 
     private final CrowdedDriver driver;
     private final MediaFilesWatch watch;
+    private final AtomicBoolean isClosing;
 
-    private EmbeddedDriver(final CrowdedDriver driver, final ErrorHandler errorHandler) {
+    private EmbeddedDriver(final CrowdedDriver driver, final ErrorHandler errorHandler, final AtomicBoolean isClosing) {
+        this.isClosing = isClosing;
         this.driver = driver;
         this.watch = MediaFilesWatch.start(driver.driver().aeronDirectoryName(), errorHandler);
     }
@@ -80,11 +84,20 @@ public final class EmbeddedDriver implements AutoCloseable {
             final UnaryOperator<MediaDriver.Context> adjust) {
         final String directory = media.aeronDirectoryName();
         final boolean ownerIsGone = media.isDirectoryDerived() || MediaDriverProcess.isGone(directory);
+        final AtomicBoolean isClosing = new AtomicBoolean();
+        final ThreadFactory threads = new VitalThreads(errorHandler, isClosing::get);
         try {
             return new EmbeddedDriver(
-                    CrowdedDriver.launch(
-                            adjust.apply(driverContext(media, errorHandler).dirDeleteOnStart(ownerIsGone))),
-                    errorHandler);
+                    CrowdedDriver.launch(adjust.apply(driverContext(media, errorHandler)
+                            .dirDeleteOnStart(ownerIsGone)
+                            .sharedThreadFactory(threads)
+                            .sharedNetworkThreadFactory(threads)
+                            .conductorThreadFactory(threads)
+                            .senderThreadFactory(threads)
+                            .receiverThreadFactory(threads)
+                            .asyncExecutorThreadFactory(threads))),
+                    errorHandler,
+                    isClosing);
         } catch (final ActiveDriverException e) {
             throw new ServerException(
                     "a media driver is already running in " + directory
@@ -112,6 +125,7 @@ public final class EmbeddedDriver implements AutoCloseable {
 
     @Override
     public void close() {
+        isClosing.set(true);
         watch.close();
         driver.close();
     }

@@ -1,11 +1,14 @@
 package io.stowage.server;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the errors of all parts: to the error log once it is open, and to the handler of the caller. Thread-safe. */
 public final class ErrorRelay implements ErrorHandler {
     private final @Nullable ErrorHandler second;
+    private final CompletableFuture<HostFailedException> failure = new CompletableFuture<>();
     private volatile @Nullable ServerErrorLog log;
 
     /**
@@ -28,14 +31,29 @@ public final class ErrorRelay implements ErrorHandler {
         return current == null ? 0 : current.count();
     }
 
+    /** The first fatal error, or null. */
+    @Nullable
+    HostFailedException failure() {
+        return failure.isDone() ? failure.join() : null;
+    }
+
+    /** Passes the first fatal error to a listener, also if it has already occurred. */
+    void onFailure(final Consumer<HostFailedException> listener) {
+        final var _ = failure.thenAccept(listener);
+    }
+
     @Override
     public void onError(final Throwable error) {
-        final ServerErrorLog current = log;
-        if (current != null) {
-            current.record(error);
+        if (error instanceof final HostFailedException fatal) {
+            failure.complete(fatal);
         }
         if (second != null) {
             second.onError(error);
+        }
+        // Last, because the error log is on the disk that may have failed.
+        final ServerErrorLog current = log;
+        if (current != null) {
+            current.record(error);
         }
     }
 }

@@ -1,20 +1,25 @@
 package io.stowage.server;
 
+import io.aeron.CommonContext;
 import io.stowage.engine.Engine;
 import io.stowage.server.admin.AdminServer;
 import io.stowage.server.admin.HostStatus;
+import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.door.DoorHost;
 import io.stowage.server.door.TlsDoor;
 import io.stowage.server.door.TlsEndpoint;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.session.SecretsWatch;
+import io.stowage.server.snapshot.DiskSpace;
 import io.stowage.server.snapshot.SnapshotSchedule;
 import java.nio.file.Path;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -26,18 +31,26 @@ import org.slf4j.Logger;
  * <p>Opened by one thread; read and closed by any.
  */
 public final class Host {
+    private static final long SPACE_CHECK_INTERVAL_MS = 200;
+    private static final long TASK_CLOSE_TIMEOUT_MS = 10_000;
+
     private final HostContext<?> ctx;
     private final ResourceStack opened = new ResourceStack();
     private final HostStatus status = new HostStatus();
     private final ErrorRelay errors;
     private final DoorWatch doors;
+    private final DiskFaults diskFaults;
+    private final DiskSpace disk;
     private @Nullable AdminServer admin;
+    private volatile @Nullable DiskFailureWatch probe;
     private volatile @Nullable ServerSummary summary;
     private volatile boolean isClosing;
 
     private Host(final HostContext<?> ctx) {
         this.ctx = ctx;
         this.errors = new ErrorRelay(ctx.errorHandler());
+        this.diskFaults = new DiskFaults(ctx.directory());
+        this.disk = new DiskSpace(ctx.directory(), ctx.journal(), ctx.snapshots(), ctx instanceof ClusterMemberContext);
         this.doors = new DoorWatch(ctx.sessions(), errors);
         status.reloadFailsWhen(() -> doors.credentials().hasReloadFailed());
     }
@@ -48,7 +61,17 @@ public final class Host {
         try {
             return assembly.apply(host);
         } catch (final RuntimeException | Error e) {
-            host.opened.closeAll(e);
+            final HostFailedException reported = host.failure();
+            final HostFailedException cause = reported == null ? host.diskFaults.behind(e) : reported;
+            host.isClosing = true;
+            try {
+                host.errors.onError(cause == null ? new HostFailedException(String.valueOf(e.getMessage()), e) : cause);
+            } finally {
+                host.opened.closeAll(e);
+            }
+            if (cause != null) {
+                throw cause;
+            }
             throw e;
         }
     }
@@ -58,14 +81,17 @@ public final class Host {
         return opened.keep(resource);
     }
 
-    /** Takes the directory, or refuses it: see {@link HostDirectory}. */
+    /** Takes the directory, or refuses it: see {@link HostDirectory}. Then reclaims space if the disk is short of it. */
     public JournalDirectoryLock openDirectory() {
-        return HostDirectory.open(ctx, opened);
+        final JournalDirectoryLock lock = HostDirectory.open(ctx, opened);
+        disk.reclaimAtStart(lock);
+        return lock;
     }
 
     /** Opens the error log, which sets that of the run before aside, and the admin port, which tells from now on what the start waits for. */
     public void openMonitoring() {
         errors.log(keep(ServerErrorLog.open(ctx.directory(), ctx.journal().epochClock())));
+        probe = keep(DiskFailureWatch.start(ctx.directory(), errors));
         keep(doors.start());
         if (ctx.tlsEndpoint() != null) {
             status.keepEvents();
@@ -74,6 +100,68 @@ public final class Host {
         if (admin != null) {
             keep(admin);
         }
+    }
+
+    /**
+     * Starts to reclaim disk space and to watch the engine's thread.
+     *
+     * @param progress  any number that keeps changing while that thread is healthy.
+     * @param onFailure stops the host; called with the first {@link HostFailedException} that any part reports, or has reported.
+     */
+    public void supervise(final LongSupplier progress, final Consumer<HostFailedException> onFailure) {
+        errors.onFailure(failure -> {
+            if (!isClosing) {
+                onFailure.accept(failure);
+            }
+        });
+        final long timeoutMs = TimeUnit.NANOSECONDS.toMillis(ctx.media().livenessTimeoutNs());
+        final StallWatch stalls = new StallWatch(
+                progress,
+                () -> errors.onError(diagnose("the engine's thread has been blocked for "
+                        + StallWatch.TIMEOUTS_UNTIL_STOP * timeoutMs + " ms; check the disk")));
+        status.stallsWhen(stalls::isStalled);
+        repeat("stowage-stall-watch", Math.ceilDiv(timeoutMs, StallWatch.CHECKS_PER_TIMEOUT), stalls::check);
+        repeat("stowage-disk-space", SPACE_CHECK_INTERVAL_MS, disk::reclaim);
+    }
+
+    private void repeat(final String threadName, final long intervalMs, final Runnable work) {
+        final PeriodicTask task = new PeriodicTask(threadName, intervalMs, work, errors);
+        keep(() -> task.close(TASK_CLOSE_TIMEOUT_MS));
+        task.start();
+    }
+
+    /** Looks for the cause when a part has stopped without giving one. If none is found, the symptom is the message. */
+    public HostFailedException diagnose(final String symptom) {
+        final HostFailedException reported = failure();
+        if (reported != null) {
+            return reported;
+        }
+        final HostFailedException unexplained = new HostFailedException(symptom, null);
+        final String media = ctx.media().aeronDirectoryName();
+        if (!CommonContext.newCncFile(media).exists()) {
+            return MediaFilesWatch.removed(media);
+        }
+        final DiskFailureWatch current = probe;
+        if (current != null && current.isUnresponsive()) {
+            return new HostFailedException(
+                    "a flush to the disk of " + ctx.directory() + " has not completed, and " + symptom, null);
+        }
+        return diskFaults.isFull() ? diskFaults.failure(unexplained) : unexplained;
+    }
+
+    /** The first fatal error that a part has reported, or null. */
+    public @Nullable HostFailedException failure() {
+        return errors.failure();
+    }
+
+    /** As {@link #errors()}, but a failed file operation stops the host. */
+    public ErrorHandler storageErrors() {
+        return diskFaults.escalatingTo(errors);
+    }
+
+    /** The free space of the data directory's disk. */
+    public DiskSpace disk() {
+        return disk;
     }
 
     /** Takes new secrets whenever their file changes, if they come from one. */
@@ -114,7 +202,13 @@ public final class Host {
     public void scheduleSnapshots(final LongSupplier position, final Consumer<JournalFailedException> onJournalFault) {
         if (ctx.snapshots().isOn()) {
             keep(SnapshotSchedule.start(
-                    ctx.directory(), ctx.limits(), ctx.snapshots(), position, errors, onJournalFault));
+                    ctx.directory(),
+                    ctx.limits(),
+                    ctx.snapshots(),
+                    position,
+                    disk::wantsJournalSnapshot,
+                    errors,
+                    onJournalFault));
         }
     }
 
@@ -140,7 +234,7 @@ public final class Host {
         return doors;
     }
 
-    /** Takes what does not stop the host. */
+    /** Takes all errors. Only a {@link HostFailedException} stops the host. */
     public ErrorRelay errors() {
         return errors;
     }

@@ -11,6 +11,7 @@ import io.stowage.server.session.SessionSupervisor;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentTerminationException;
@@ -71,11 +72,12 @@ final class ServerAgent implements Agent {
     private final ReplyPublisher replies;
     private final ServerCounters counters;
     private final LongSupplier errorCount;
-    private final Runnable terminationHook;
+    private final ErrorHandler errors;
 
     private long nowNs;
     private long nextConductorNs;
     private long nextSlowTickNs;
+    private volatile long lastSlowTickNs;
     private long nextLogTickNs;
     private long nextSpaceCheckNs;
     private long nextPublishNs;
@@ -114,7 +116,7 @@ final class ServerAgent implements Agent {
         this.replies = clients.replies();
         this.counters = counters;
         this.errorCount = host.errors()::count;
-        this.terminationHook = ctx.terminationHook();
+        this.errors = host.errors();
     }
 
     @Override
@@ -177,9 +179,11 @@ final class ServerAgent implements Agent {
             }
         }
         ended = true;
-        if (failure != null) {
-            terminationHook.run();
-        }
+    }
+
+    /** Changes ten times a second while the loop runs. May be called from any thread. */
+    long progress() {
+        return lastSlowTickNs;
     }
 
     /** Whether the loop is over. May be called from any thread. */
@@ -255,6 +259,7 @@ final class ServerAgent implements Agent {
 
     private int slowTick() {
         nextSlowTickNs = nowNs + SLOW_TICK_INTERVAL_NS;
+        lastSlowTickNs = nowNs;
         final Throwable beside = fault;
         if (beside != null) {
             throw fail(beside);
@@ -312,6 +317,7 @@ final class ServerAgent implements Agent {
     private AgentTerminationException fail(final Throwable cause) {
         failure = cause;
         LOGGER.error("the server is stopping: {}", cause.getMessage(), cause);
+        errors.onError(new HostFailedException(String.valueOf(cause.getMessage()), cause));
         return new AgentTerminationException(cause);
     }
 }

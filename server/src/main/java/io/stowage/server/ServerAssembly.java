@@ -6,6 +6,7 @@ import io.aeron.exceptions.AeronException;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.Engine;
+import io.stowage.engine.Limits;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.datagram.DatagramAdapter;
 import io.stowage.server.datagram.DatagramDoor;
@@ -19,6 +20,7 @@ import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalDurability;
 import io.stowage.server.journal.JournalException;
 import io.stowage.server.journal.JournalFailedException;
+import io.stowage.server.replay.ReplayProgress;
 import io.stowage.server.session.Authorisation;
 import io.stowage.server.session.Origin;
 import io.stowage.server.session.SessionAdapter;
@@ -26,6 +28,7 @@ import io.stowage.server.session.SessionEvents;
 import io.stowage.server.session.SessionSupervisor;
 import io.stowage.server.session.SessionTable;
 import io.stowage.server.snapshot.SnapshotException;
+import io.stowage.server.snapshot.SnapshotMaker;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -46,6 +49,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ServerAssembly implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ServerAssembly.class);
+    private static final long EXTERNAL_DRIVER_CHECK_INTERVAL_MS = 2_000;
     private static final long RESOLVE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     /** The server's thread must not be interrupted: that would close the journal's file beneath it. */
     private static final int THREAD_CLOSE_TIMEOUT_MS = 60_000;
@@ -76,6 +80,7 @@ final class ServerAssembly implements AutoCloseable {
         final HostStatus status = host.status();
         final JournalDirectoryLock lock = host.openDirectory();
         this.journal = host.keep(Journal.open(ctx.journal().lock(lock).errorHandler(errors)));
+        snapshotIfDiskIsFull();
         host.openMonitoring();
         this.state = RecoveredState.open(ctx, journal, status);
         host.keep(state.engine());
@@ -87,6 +92,10 @@ final class ServerAssembly implements AutoCloseable {
         final AgentInvoker driverInvoker = driver == null ? null : driver.invoker();
         final Aeron aeron = host.keep(connect(ctx, driverInvoker, errors));
 
+        if (driver == null) {
+            host.keep(
+                    MediaFilesWatch.start(ctx.media().aeronDirectoryName(), EXTERNAL_DRIVER_CHECK_INTERVAL_MS, errors));
+        }
         this.counters = new ServerCounters(aeron);
         status.counters(counters);
         status.cluster(state.clusterId());
@@ -149,11 +158,31 @@ final class ServerAssembly implements AutoCloseable {
             journal.giveUp();
             agent.end(failure);
         });
+        host.supervise(invoker == null ? agent::progress : System::nanoTime, failure -> {
+            agent.end(failure);
+            ctx.terminationHook().run();
+        });
         run(errors);
         host.openTls(state.clusterId(), Protocol.IPC_CHANNEL, DoorHost.Leadership.ALONE, chunks);
-        status.endedBy(agent::failure);
+        status.endedBy(this::failure);
         status.leadsWhen(this::isRunning);
         status.waitsFor(this::obstacle);
+    }
+
+    /** A server does not start on a nearly full disk, so the journal files that a new snapshot would cover must go first. */
+    private void snapshotIfDiskIsFull() {
+        final Limits limits = LimitsFile.read(ctx.directory());
+        if (limits != null
+                && !journal.lostSinceClose()
+                && host.disk().isNearlyFull()
+                && host.disk().wantsJournalSnapshot()) {
+            try {
+                new SnapshotMaker(ctx.directory(), limits).make(ReplayProgress.NONE);
+                host.disk().reclaim();
+            } catch (final SnapshotException e) {
+                LOGGER.warn("no snapshot was taken to reclaim disk space: {}", e.getMessage());
+            }
+        }
     }
 
     private String obstacle() {
@@ -181,12 +210,13 @@ final class ServerAssembly implements AutoCloseable {
     }
 
     boolean isRunning() {
-        return !agent.hasEnded();
+        return !agent.hasEnded() && host.failure() == null;
     }
 
     @Nullable
     Throwable failure() {
-        return agent.failure();
+        final Throwable ofLoop = agent.failure();
+        return ofLoop == null ? host.failure() : ofLoop;
     }
 
     @Nullable
@@ -209,14 +239,14 @@ final class ServerAssembly implements AutoCloseable {
             host.keep(() -> runner.close(
                     THREAD_CLOSE_TIMEOUT_MS,
                     thread -> LOGGER.error("thread {} takes more than a minute to stop", thread.getName())));
-            AgentRunner.startOnThread(runner);
+            AgentRunner.startOnThread(runner, new VitalThreads(errors, host::isClosing));
         }
     }
 
     private void summarise() {
         final Engine engine = state.engine();
         host.summarise(engine);
-        if (ctx.snapshots().isOn() && agent.failure() == null) {
+        if (ctx.snapshots().isOn() && failure() == null) {
             saveLast(engine);
         }
     }

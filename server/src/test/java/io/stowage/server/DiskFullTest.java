@@ -6,15 +6,18 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Reason;
+import io.stowage.codecs.RegisterNodeDecoder;
 import io.stowage.codecs.RegisterNodeReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.StatusReplyDecoder;
+import io.stowage.server.snapshot.SnapshotSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +82,47 @@ class DiskFullTest {
             client.await(RegisterNodeReplyDecoder.TEMPLATE_ID);
             assertThat(nodes(client)).isEqualTo(2);
             assertThat(server.failure()).isNull();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldWriteSeveralTimesTheSizeOfTheDisk() {
+        final StandaloneServer.Context ctx = TestServers.context(disk);
+        ctx.journal().minFreeBytes(MIN_FREE_BYTES);
+        fillJournal(ctx, 3L * SIZE_BYTES);
+
+        assertStartsWithItsNode();
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldTakeASnapshotToStartOnAFullDisk() throws IOException {
+        fillJournal(TestServers.context(disk).snapshots(new SnapshotSettings(0, 1, 0, 0)), 6 << 20);
+        Files.write(disk.resolve("ballast"), new byte[(int) disk.toFile().getUsableSpace() - (512 << 10)]);
+
+        assertStartsWithItsNode();
+    }
+
+    private void fillJournal(final StandaloneServer.Context ctx, final long bytes) {
+        try (StandaloneServer server = StandaloneServer.launch(ctx);
+                RawClient client = RawClient.ipc(server).open(server.clusterId())) {
+            client.send(client.frames.registerNode("10.0.0.1", "n1"));
+            client.await(RegisterNodeReplyDecoder.TEMPLATE_ID);
+            while (server.journalPosition() < bytes) {
+                // A fast machine would fill this tiny disk between two checks.
+                client.awaitUntil(() -> disk.toFile().getUsableSpace() > MIN_FREE_BYTES, "no space was reclaimed");
+                client.send(client.frames.bare(
+                        RegisterNodeDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, 60_000, 60_064));
+                client.await(CommandReplyDecoder.TEMPLATE_ID);
+            }
+        }
+    }
+
+    private void assertStartsWithItsNode() {
+        try (StandaloneServer server = TestServers.launch(disk);
+                RawClient client = RawClient.ipc(server).open(server.clusterId())) {
+            assertThat(nodes(client)).isEqualTo(1);
         }
     }
 

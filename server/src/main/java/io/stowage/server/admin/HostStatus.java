@@ -17,6 +17,7 @@ public final class HostStatus {
     private volatile Supplier<@Nullable Throwable> failure = () -> null;
     private volatile BooleanSupplier hasReloadFailed = () -> false;
     private volatile BooleanSupplier isLeading = () -> false;
+    private volatile BooleanSupplier isStalled = () -> false;
     private volatile LongSupplier overflowCount = () -> 0;
     private volatile @Nullable ServerCounters counters;
     private volatile @Nullable UUID cluster;
@@ -51,6 +52,11 @@ public final class HostStatus {
      */
     public void leadsWhen(final BooleanSupplier value) {
         isLeading = value;
+    }
+
+    /** Whether the engine's thread is blocked, in which case the host is not ready. */
+    public void stallsWhen(final BooleanSupplier value) {
+        isStalled = value;
     }
 
     /** The counters, new ones whenever a member joins its cluster again. */
@@ -113,7 +119,10 @@ public final class HostStatus {
 
     String obstacle() {
         final Throwable fault = failure.get();
-        return fault == null ? obstacle.get() : "a restart, for it has stopped: " + fault.getMessage();
+        if (fault != null) {
+            return "a restart, for it has stopped: " + fault.getMessage();
+        }
+        return isStalled.getAsBoolean() ? "the engine's thread, which is blocked; check the disk" : obstacle.get();
     }
 
     @Nullable

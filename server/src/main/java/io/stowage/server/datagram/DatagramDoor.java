@@ -1,6 +1,7 @@
 package io.stowage.server.datagram;
 
 import io.stowage.codecs.wire.DatagramSeal;
+import io.stowage.server.VitalThreads;
 import io.stowage.server.session.SessionContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -71,6 +72,7 @@ public final class DatagramDoor implements AutoCloseable {
             throw e;
         }
         thread.setDaemon(true);
+        thread.setUncaughtExceptionHandler((dead, error) -> errorHandler.onError(VitalThreads.died(dead, error)));
     }
 
     /**

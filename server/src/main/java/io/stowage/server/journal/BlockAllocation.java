@@ -26,6 +26,7 @@ final class BlockAllocation {
     private static final int O_RDWR = 2;
     private static final int O_CLOEXEC = 0x80000;
     private static final int ALLOCATE = 0;
+    private static final int KEEP_SIZE = 0x01;
     private static final int PUNCH_HOLE_AND_KEEP_SIZE = 0x02 | 0x01;
     private static final int EINTR = 4;
     private static final int ENOSYS = 38;
@@ -61,6 +62,11 @@ final class BlockAllocation {
      */
     static boolean free(final Path file, final long offset, final long length) throws IOException {
         return call(file, PUNCH_HOLE_AND_KEEP_SIZE, offset, length);
+    }
+
+    /** As {@link #allocate}, from offset 0, but the length of the file stays. */
+    static boolean allocateBeyondEnd(final Path file, final long length) throws IOException {
+        return call(file, KEEP_SIZE, 0, length);
     }
 
     /** The file system has no block left. */

@@ -21,7 +21,8 @@ public final class JournalRetention {
      * @param keepMs    of log that stay in any case, milliseconds.
      * @throws JournalException if one cannot be removed.
      */
-    public static int remove(final Path directory, final long covered, final long keepBytes, final long keepMs) {
+    public static synchronized int remove(
+            final Path directory, final long covered, final long keepBytes, final long keepMs) {
         final List<CycleFile> cycles = JournalFiles.cycles(directory);
         if (covered == 0 || cycles.size() <= NEWEST) {
             return 0;
@@ -48,6 +49,36 @@ public final class JournalRetention {
             throw new JournalException(
                     "old files of the journal in " + directory + " cannot be removed (" + ex + ")", ex);
         }
+    }
+
+    /**
+     * Removes the oldest file if a snapshot covers it, whatever the retention settings. The snapshot must reach into the next file, whose first batch is
+     * then durable and marks the start of the journal.
+     *
+     * @return false if no file can be removed.
+     */
+    public static synchronized boolean removeOldest(final Path directory, final long covered) throws IOException {
+        if (secondFilePosition(directory) >= covered) {
+            return false;
+        }
+        Files.delete(JournalFiles.cycles(directory).getFirst().path());
+        dropRunsWithoutCycles(directory);
+        return true;
+    }
+
+    /** The position that a snapshot must pass for the oldest file to be removed; {@link Long#MAX_VALUE} if that is the only file with entries. */
+    public static synchronized long secondFilePosition(final Path directory) {
+        final List<CycleFile> cycles = JournalFiles.cycles(directory);
+        if (cycles.size() < 2) {
+            return Long.MAX_VALUE;
+        }
+        final CycleStat second = CycleStat.ofFirstBatch(cycles.get(1));
+        return second.batches() == 0 ? Long.MAX_VALUE : second.firstPosition();
+    }
+
+    /** Whether the directory has a journal that is not set aside. */
+    public static boolean hasJournal(final Path directory) {
+        return Files.exists(JournalFiles.journalDirectory(directory));
     }
 
     /** All but the newest, which a server may just have made. */

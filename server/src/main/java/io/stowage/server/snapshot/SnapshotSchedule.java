@@ -6,6 +6,7 @@ import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.journal.JournalRetention;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.agrona.ErrorHandler;
@@ -21,6 +22,7 @@ public final class SnapshotSchedule implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(SnapshotSchedule.class);
     private static final String THREAD_NAME = "stowage-snapshot";
     private static final long CHECK_INTERVAL_MS = 200;
+    private static final long EARLY_RETRY_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long CLOSE_TIMEOUT_MS = 60_000;
 
     private final SnapshotStore store;
@@ -28,10 +30,12 @@ public final class SnapshotSchedule implements AutoCloseable {
     private final Path home;
     private final SnapshotSettings settings;
     private final LongSupplier position;
+    private final BooleanSupplier isWantedEarly;
     private final ErrorHandler errors;
     private final Consumer<JournalFailedException> journalFailed;
     private final PeriodicTask task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::look, this::onError);
     private long nextPosition;
+    private long nextEarlyNs = System.nanoTime();
 
     private SnapshotSchedule(
             final Path home,
@@ -39,11 +43,13 @@ public final class SnapshotSchedule implements AutoCloseable {
             final SnapshotMaker maker,
             final SnapshotSettings settings,
             final LongSupplier position,
+            final BooleanSupplier isWantedEarly,
             final ErrorHandler errors,
             final Consumer<JournalFailedException> journalFailed) {
         this.home = home;
         this.settings = settings;
         this.position = position;
+        this.isWantedEarly = isWantedEarly;
         this.errors = errors;
         this.journalFailed = journalFailed;
         this.store = store;
@@ -54,6 +60,7 @@ public final class SnapshotSchedule implements AutoCloseable {
      * Starts the thread.
      *
      * @param position      of the log, readable from any thread.
+     * @param isWantedEarly whether a snapshot is needed now, to reclaim disk space.
      * @param journalFailed told, on the thread of the schedule, that the journal could not be forced: then nobody knows what of it is on the disk, and there are no
      *     snapshots any more.
      * @return the schedule, to be closed before the directory is given back.
@@ -63,10 +70,19 @@ public final class SnapshotSchedule implements AutoCloseable {
             final Limits limits,
             final SnapshotSettings settings,
             final LongSupplier position,
+            final BooleanSupplier isWantedEarly,
             final ErrorHandler errors,
             final Consumer<JournalFailedException> journalFailed) {
         final SnapshotStore store = new SnapshotStore(home);
-        return start(home, store, new SnapshotMaker(home, limits, store), settings, position, errors, journalFailed);
+        return start(
+                home,
+                store,
+                new SnapshotMaker(home, limits, store),
+                settings,
+                position,
+                isWantedEarly,
+                errors,
+                journalFailed);
     }
 
     static SnapshotSchedule start(
@@ -75,19 +91,23 @@ public final class SnapshotSchedule implements AutoCloseable {
             final SnapshotMaker maker,
             final SnapshotSettings settings,
             final LongSupplier position,
+            final BooleanSupplier isWantedEarly,
             final ErrorHandler errors,
             final Consumer<JournalFailedException> journalFailed) {
         final SnapshotSchedule schedule =
-                new SnapshotSchedule(home, store, maker, settings, position, errors, journalFailed);
+                new SnapshotSchedule(home, store, maker, settings, position, isWantedEarly, errors, journalFailed);
         schedule.nextPosition = schedule.store.newestPosition() + settings.intervalBytes();
         schedule.task.start();
         return schedule;
     }
 
     private void look() {
-        if (position.getAsLong() >= nextPosition) {
+        final boolean isEarly = System.nanoTime() - nextEarlyNs >= 0 && isWantedEarly.getAsBoolean();
+        if (isEarly || position.getAsLong() >= nextPosition) {
             nextPosition = position.getAsLong() + settings.intervalBytes();
+            final long before = store.newestPosition();
             makeAndLetGo();
+            nextEarlyNs = System.nanoTime() + (store.newestPosition() > before ? 0 : EARLY_RETRY_NS);
         }
     }
 

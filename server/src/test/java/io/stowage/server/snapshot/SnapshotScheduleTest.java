@@ -35,6 +35,7 @@ class SnapshotScheduleTest {
                 maker,
                 new SnapshotSettings(1, 2, 0, 0),
                 () -> Long.MAX_VALUE / 2,
+                () -> false,
                 told::completeExceptionally,
                 fault -> {
                     thread.set(Thread.currentThread());

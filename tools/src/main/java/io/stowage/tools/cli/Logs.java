@@ -36,6 +36,13 @@ public final class Logs extends ContextAwareBase implements Configurator {
         start(console);
     }
 
+    /** Discards all further log output. */
+    public static void off() {
+        ((LoggerContext) LoggerFactory.getILoggerFactory())
+                .getLogger(Logger.ROOT_LOGGER_NAME)
+                .detachAndStopAllAppenders();
+    }
+
     /** Leaves the screen to a live view. */
     public static void toFile(final Path file) {
         final FileAppender<ILoggingEvent> appender = new FileAppender<>();

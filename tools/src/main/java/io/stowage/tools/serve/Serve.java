@@ -76,8 +76,10 @@ public final class Serve implements Runnable {
                     "--member needs cluster.members in the configuration; 'stowage init --members' writes it");
         }
         try (Running running = options.running();
-                StandaloneServer server = StandaloneServer.launch(
-                        ServerSettings.context(settings, directory).startAfresh(afresh))) {
+                ExitDeadline deadline = ExitDeadline.start("server", terminal);
+                StandaloneServer server = StandaloneServer.launch(ServerSettings.context(settings, directory)
+                        .startAfresh(afresh)
+                        .errorHandler(deadline))) {
             if (afresh.length > 0) {
                 terminal.error(defaultsWarning());
             }
@@ -104,8 +106,9 @@ public final class Serve implements Runnable {
         NameLookups.keepShortly();
         final Terminal terminal = Invocation.of(spec).terminal();
         try (Running running = options.running();
-                ClusterMember server =
-                        ClusterMember.launch(ServerSettings.memberContext(settings, directory, member))) {
+                ExitDeadline deadline = ExitDeadline.start("member", terminal);
+                ClusterMember server = ClusterMember.launch(ServerSettings.memberContext(settings, directory, member)
+                        .errorHandler(deadline))) {
             terminal.line("member " + server.memberId() + " of cluster "
                     + server.context().clusterId() + " from " + directory + " on UDP "
                     + server.context().members().member(server.memberId()).ingress());

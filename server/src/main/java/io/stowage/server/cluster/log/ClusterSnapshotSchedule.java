@@ -1,9 +1,9 @@
 package io.stowage.server.cluster.log;
 
-import io.aeron.archive.Archive;
 import io.stowage.server.PeriodicTask;
-import java.nio.file.Path;
+import io.stowage.server.snapshot.DiskSpace;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import org.agrona.ErrorHandler;
 import org.slf4j.Logger;
@@ -16,14 +16,12 @@ import org.slf4j.LoggerFactory;
 public final class ClusterSnapshotSchedule implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterSnapshotSchedule.class);
     private static final String THREAD_NAME = "stowage-cluster-snapshots";
-    private static final long CHECK_INTERVAL_MS = 500;
+    private static final long CHECK_INTERVAL_MS = 200;
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 
-    /** What a snapshot takes, and more: it is of tables without their empty rows. */
-    private static final long ROOM_BYTES = 64L << 20;
-
     private final long intervalBytes;
-    private final Path archive;
+    private final DiskSpace disk;
+    private final LongPredicate isWantedEarly;
     private final LongSupplier position;
     private final LongSupplier loaded;
     private final LongSupplier snapshots;
@@ -35,14 +33,16 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
 
     private ClusterSnapshotSchedule(
             final long intervalBytes,
-            final Path archive,
+            final DiskSpace disk,
+            final LongPredicate isWantedEarly,
             final LongSupplier position,
             final LongSupplier loaded,
             final LongSupplier snapshots,
             final BooleanSupplier takeSnapshot,
             final ErrorHandler errorHandler) {
         this.intervalBytes = intervalBytes;
-        this.archive = archive;
+        this.disk = disk;
+        this.isWantedEarly = isWantedEarly;
         this.position = position;
         this.loaded = loaded;
         this.snapshots = snapshots;
@@ -54,7 +54,7 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
      * Starts to look.
      *
      * @param intervalBytes of log from one snapshot to the next.
-     * @param archive       directory of this member's archive, which holds the snapshots.
+     * @param isWantedEarly whether a snapshot is needed to reclaim disk space, given the bytes of log since the last one.
      * @param position      of the cluster's log, as far as this member has applied it.
      * @param loaded        position in the log of the snapshot that this member began with.
      * @param snapshots     that this member took part in since its start.
@@ -64,14 +64,15 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
      */
     public static ClusterSnapshotSchedule start(
             final long intervalBytes,
-            final Path archive,
+            final DiskSpace disk,
+            final LongPredicate isWantedEarly,
             final LongSupplier position,
             final LongSupplier loaded,
             final LongSupplier snapshots,
             final BooleanSupplier takeSnapshot,
             final ErrorHandler errorHandler) {
         final ClusterSnapshotSchedule schedule = new ClusterSnapshotSchedule(
-                intervalBytes, archive, position, loaded, snapshots, takeSnapshot, errorHandler);
+                intervalBytes, disk, isWantedEarly, position, loaded, snapshots, takeSnapshot, errorHandler);
         schedule.task.start();
         return schedule;
     }
@@ -84,21 +85,23 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
             positionThen = now;
         }
         positionThen = Math.max(positionThen, loaded.getAsLong());
-        if (now - positionThen >= intervalBytes && hasRoom() && takeSnapshot.getAsBoolean()) {
+        final long grownBytes = now - positionThen;
+        if ((grownBytes >= intervalBytes || isWantedEarly.test(grownBytes))
+                && hasRoom()
+                && takeSnapshot.getAsBoolean()) {
             LOGGER.info("all members take a snapshot at about position {}", now);
             positionThen = now;
         }
     }
 
-    /** Below its limit an archive begins no recording, and Aeron Cluster ends a member whose snapshot is refused. */
+    /** Aeron Cluster ends a member whose snapshot does not fit. */
     private boolean hasRoom() {
-        final long freeBytes = archive.toFile().getUsableSpace();
-        final long neededBytes = Archive.Configuration.lowStorageSpaceThreshold() + ROOM_BYTES;
+        final long freeBytes = disk.freeBytes();
+        final long neededBytes = disk.neededForSnapshotBytes();
         final boolean hasRoom = freeBytes >= neededBytes;
         if (!hasRoom && !isRoomMissed) {
             LOGGER.warn(
-                    "skipping the snapshot: {} has {} bytes free, {} are needed; free space on the disks of all members",
-                    archive,
+                    "skipping the snapshot: the disk has {} bytes free, {} are needed; free space on the disks of all members",
                     freeBytes,
                     neededBytes);
         }

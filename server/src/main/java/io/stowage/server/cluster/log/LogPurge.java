@@ -4,121 +4,175 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
+import io.stowage.server.DurableFiles;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.List;
-import org.agrona.collections.LongHashSet;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Removes from a member's archive what no start of it needs any more: snapshots older than those that are kept, and files of the
- * replicated log below the oldest of these. Single-threaded.
+ * Deletes from a member's archive what a restart does not need: old and unfinished snapshots, and the log before the oldest retained snapshot.
+ * Single-threaded.
  *
- * <p>Entries of removed snapshots stay in Aeron's recording log until the next start, which finds that their recordings are gone
- * and strikes them out. The archive itself refuses to remove what it is sending to somebody.
+ * <p>Entries of deleted snapshots stay in Aeron's recording log until the next start, which invalidates them. The archive refuses to delete what it
+ * is sending to somebody.
  */
 final class LogPurge {
     /** Position that holds nothing back. */
     static final long UNBOUNDED = Long.MAX_VALUE;
 
+    private final Path directory;
     private final int keepSnapshots;
     private final long keepBytes;
 
     /**
-     * A rule.
+     * A retention rule.
      *
+     * @param directory     of the archive.
      * @param keepSnapshots newest snapshots that stay, at least 1.
      * @param keepBytes     of the log that stay although snapshots cover them.
      */
-    LogPurge(final int keepSnapshots, final long keepBytes) {
+    LogPurge(final Path directory, final int keepSnapshots, final long keepBytes) {
+        this.directory = directory;
         this.keepSnapshots = keepSnapshots;
         this.keepBytes = keepBytes;
     }
 
     /**
-     * What is left, and whether something could not be removed yet.
+     * The result of a pass.
      *
-     * @param logStart         first position of the log that is there, bytes.
-     * @param removedBytes     of the log, by this pass.
-     * @param removedSnapshots recordings of snapshots, by this pass.
+     * @param logStart         first position of the remaining log.
+     * @param removedBytes     of the log.
+     * @param removedSnapshots recordings of snapshots.
      * @param isHeldBack       whether another member, or somebody who is being sent the log, needs more than the rule keeps.
+     * @param wantsSnapshot    whether space is still short, and a new snapshot would allow a file of the log to be deleted.
+     * @param snapshotBytes    size of the largest snapshot.
      */
-    record Outcome(long logStart, long removedBytes, int removedSnapshots, boolean isHeldBack) {}
+    record Outcome(
+            long logStart,
+            long removedBytes,
+            int removedSnapshots,
+            boolean isHeldBack,
+            boolean wantsSnapshot,
+            long snapshotBytes) {}
 
     /**
      * One pass.
      *
-     * @param recordings of this member, as they are now.
-     * @param needed     position from which on another member needs the log; {@link #UNBOUNDED}: none does.
+     * @param needed         position from which another member needs the log; {@link #UNBOUNDED}: none does.
+     * @param shortfallBytes to be freed even against the rule, as far as the newest snapshot allows.
+     * @param isStarting     whether the consensus module has not started yet, so that no snapshot is in progress.
+     * @throws IOException if the archive cannot be flushed; nothing was deleted then.
      */
-    Outcome run(final AeronArchive archive, final RecordingLog recordings, final long needed) {
+    Outcome run(
+            final AeronArchive archive,
+            final RecordingLog recordings,
+            final long needed,
+            final long shortfallBytes,
+            final boolean isStarting)
+            throws IOException {
         final RecordedLog log = RecordedLog.in(archive);
-        final long oldest = oldestKept(recordings.entries());
-        if (log.recordingId() == RecordedLog.NO_RECORDING || oldest < 0) {
-            return new Outcome(log.start(), 0, 0, false);
+        if (log.recordingId() == RecordedLog.NO_RECORDING) {
+            return new Outcome(0, 0, 0, false, false, 0);
         }
-        final int removedSnapshots = removeSnapshots(archive, recordings.entries(), oldest);
-        final long dispensable = Math.min(oldest, log.end() - keepBytes);
-        final long base = log.segmentBase(Math.min(dispensable, needed));
-        boolean isHeldBack = base < log.segmentBase(dispensable);
-        long start = log.start();
-        if (base > log.segmentBase(start)) {
-            try {
-                archive.purgeSegments(log.recordingId(), base);
-                start = base;
-            } catch (final ArchiveException beingSent) {
-                isHeldBack = true;
-            }
-        }
-        return new Outcome(start, start - log.start(), removedSnapshots, isHeldBack);
-    }
-
-    /** Position of the oldest snapshot that stays; -1 where there is none. */
-    private long oldestKept(final List<RecordingLog.Entry> entries) {
-        final long[] newestFirst = entries.stream()
-                .filter(entry -> isSnapshot(entry) && entry.serviceId == ConsensusModule.Configuration.SERVICE_ID)
-                .mapToLong(entry -> -entry.logPosition)
-                .sorted()
+        final Map<Long, Long> sizes = snapshotSizes(archive);
+        final List<RecordingLog.Entry> parts = recordings.entries().stream()
+                .filter(entry -> entry.isValid
+                        && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT
+                        && sizes.containsKey(entry.recordingId))
+                .toList();
+        final List<Long> newestFirst = parts.stream()
+                .filter(entry -> entry.serviceId == ConsensusModule.Configuration.SERVICE_ID)
+                .map(entry -> entry.logPosition)
                 .distinct()
-                .limit(keepSnapshots)
-                .toArray();
-        return newestFirst.length == 0 ? -1 : -newestFirst[newestFirst.length - 1];
+                .sorted(Comparator.reverseOrder())
+                .limit(shortfallBytes > 0 ? 1 : keepSnapshots)
+                .toList();
+        final long oldest = newestFirst.isEmpty() ? 0 : newestFirst.getLast();
+        final List<Long> kept = parts.stream()
+                .filter(entry -> entry.logPosition >= oldest)
+                .map(entry -> entry.recordingId)
+                .toList();
+        // A recording that is newer than all known snapshots may be one in progress.
+        final long newestId = isStarting
+                ? Long.MAX_VALUE
+                : kept.stream().mapToLong(id -> id).max().orElse(-1);
+        final List<Long> surplus = sizes.keySet().stream()
+                .filter(id -> id < newestId && !kept.contains(id))
+                .toList();
+
+        final long missing = shortfallBytes
+                - surplus.stream().mapToLong(id -> sizes.getOrDefault(id, 0L)).sum();
+        final long first = log.segmentBase(log.start());
+        final long forSpace = missing > 0 ? first + missing + log.segmentLength() - 1 : 0;
+        final long dispensable = Math.min(oldest, Math.max(log.end() - keepBytes, forSpace));
+        final long base = log.segmentBase(Math.min(dispensable, needed));
+        if (base > first || !surplus.isEmpty()) {
+            force(kept, log.recordingId());
+        }
+
+        int removed = 0;
+        for (final long id : surplus) {
+            removed += succeeds(() -> archive.purgeRecording(id)) ? 1 : 0;
+        }
+        final long start =
+                base > first && succeeds(() -> archive.purgeSegments(log.recordingId(), base)) ? base : log.start();
+        return new Outcome(
+                start,
+                start - log.start(),
+                removed,
+                removed < surplus.size() || start < log.segmentBase(dispensable),
+                Math.min(log.segmentBase(forSpace), log.segmentBase(log.end())) > log.segmentBase(oldest),
+                sizes.values().stream().mapToLong(bytes -> bytes).max().orElse(0));
     }
 
-    private static int removeSnapshots(
-            final AeronArchive archive, final List<RecordingLog.Entry> entries, final long oldest) {
-        final LongHashSet there = new LongHashSet();
-        archive.listRecordings(
-                0,
-                Integer.MAX_VALUE,
-                (controlSessionId,
-                        correlationId,
-                        recordingId,
-                        startTimestamp,
-                        stopTimestamp,
-                        startPosition,
-                        stopPosition,
-                        initialTermId,
-                        segmentFileLength,
-                        termBufferLength,
-                        mtuLength,
-                        sessionId,
-                        streamId,
-                        strippedChannel,
-                        originalChannel,
-                        sourceIdentity) -> there.add(recordingId));
-        int removed = 0;
-        for (final RecordingLog.Entry entry : entries) {
-            if (isSnapshot(entry) && entry.logPosition < oldest && there.remove(entry.recordingId)) {
-                try {
-                    archive.purgeRecording(entry.recordingId);
-                    removed++;
-                } catch (final ArchiveException beingSent) {
-                    // It is found again by the next pass.
+    /**
+     * With {@code journal.sync = process}, Aeron flushes the entry that names a snapshot, but not its recordings. A restart needs them, and a log
+     * that reaches the snapshot's position.
+     */
+    private void force(final List<Long> snapshots, final long log) throws IOException {
+        final String ids = Stream.concat(snapshots.stream(), Stream.of(log))
+                .map(String::valueOf)
+                .collect(Collectors.joining(","));
+        try (DirectoryStream<Path> segments = Files.newDirectoryStream(directory, "{" + ids + "}-*.rec")) {
+            for (final Path segment : segments) {
+                try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+                    file.force(true);
+                } catch (final NoSuchFileException deleted) {
+                    // The archive deletes the files of an earlier pass in the background.
                 }
             }
         }
-        return removed;
+        DurableFiles.forceFolder(directory);
     }
 
-    private static boolean isSnapshot(final RecordingLog.Entry entry) {
-        return entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT;
+    private static boolean succeeds(final Runnable deletion) {
+        try {
+            deletion.run();
+            return true;
+        } catch (final ArchiveException beingSent) {
+            return false;
+        }
+    }
+
+    /** The bytes of each snapshot recording, by its ID; 0 while it is open. */
+    private static Map<Long, Long> snapshotSizes(final AeronArchive archive) {
+        final Map<Long, Long> sizes = new TreeMap<>();
+        archive.listRecordings(
+                0, Integer.MAX_VALUE, (_, _, recordingId, _, _, start, stop, _, _, _, _, _, streamId, _, _, _) -> {
+                    if (streamId != ConsensusModule.Configuration.logStreamId()) {
+                        sizes.put(recordingId, Math.max(0, stop - start));
+                    }
+                });
+        return sizes;
     }
 }

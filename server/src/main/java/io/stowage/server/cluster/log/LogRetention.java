@@ -2,9 +2,16 @@ package io.stowage.server.cluster.log;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
+import io.stowage.server.DiskFaults;
+import io.stowage.server.Host;
 import io.stowage.server.PeriodicTask;
+import io.stowage.server.ServerException;
 import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.journal.JournalException;
+import io.stowage.server.snapshot.DiskSpace;
+import io.stowage.server.snapshot.SnapshotException;
 import java.io.File;
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -14,88 +21,139 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a member's archive shrink after each snapshot, and again later where somebody still needed what could go. A thread of its own,
- * which sleeps.
+ * Shrinks a member's archive after each snapshot and when disk space is short, and retries if somebody still needed what could go. Runs on its own
+ * thread.
  */
 public final class LogRetention implements AutoCloseable {
+    /** Free space below which the archive starts no recording. Aeron's default of 128 MiB would refuse the snapshot that frees space. */
+    public static final long ARCHIVE_MIN_FREE_BYTES = 1 << 20;
+
     private static final Logger LOGGER = LoggerFactory.getLogger(LogRetention.class);
     private static final String THREAD_NAME = "stowage-log-retention";
-    private static final long CHECK_INTERVAL_MS = 500;
+    private static final long CHECK_INTERVAL_MS = 200;
     private static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long CLOSE_TIMEOUT_MS = 20_000;
+    private static final long NEVER = -1;
 
+    /** While space is short, a pass runs whenever this fraction of a log file has been used up. */
+    private static final int PASSES_PER_SEGMENT = 16;
+
+    private final ClusterMemberContext ctx;
     private final Supplier<AeronArchive.Context> archive;
     private final File clusterDirectory;
+    private final DiskSpace disk;
+    private final ErrorHandler errors;
     private final LogPurge purge;
     private final LongSupplier snapshots;
     private final LongSupplier needed;
     private final PeriodicTask task;
-    private long snapshotsSeen = -1;
+
+    private long snapshotsSeen = NEVER;
+    private long shortfallSeen;
     private boolean isToBeRepeated;
     private long triedNs;
+    private volatile long snapshotWantedAfter = NEVER;
 
-    private LogRetention(
+    /**
+     * Not started yet.
+     *
+     * @param archive   how to reach that of this process.
+     * @param snapshots that this member took part in since its start.
+     * @param isLeader  whether it leads, and so knows what the others need.
+     */
+    public LogRetention(
+            final ClusterMemberContext ctx,
+            final Host host,
             final Supplier<AeronArchive.Context> archive,
-            final File clusterDirectory,
-            final LogPurge purge,
             final LongSupplier snapshots,
-            final LongSupplier needed,
-            final ErrorHandler errorHandler) {
+            final BooleanSupplier isLeader) {
+        this.ctx = ctx;
         this.archive = archive;
-        this.clusterDirectory = clusterDirectory;
-        this.purge = purge;
+        this.clusterDirectory = ctx.directory().resolve("cluster").toFile();
+        this.disk = host.disk();
+        this.errors = host.errors();
+        this.purge = new LogPurge(
+                ctx.directory().resolve("archive"),
+                ctx.snapshots().keep(),
+                ctx.log().keepBytes());
         this.snapshots = snapshots;
-        this.needed = needed;
-        this.task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::look, errorHandler);
+        this.needed = new LivingMembers(clusterDirectory, isLeader);
+        this.task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::look, errors);
     }
 
     /**
-     * Starts to look.
+     * Frees the space that a start needs. To be called after the archive was checked, and before the consensus module starts.
      *
-     * @param archive      how to reach that of this process.
-     * @param snapshots    that this member took part in since its start.
-     * @param isLeader     whether it leads, and so knows what the others need.
-     * @param errorHandler told what went wrong; it is tried again.
-     * @return to be closed before the archive.
+     * @throws ServerException if the disk stays full.
      */
-    public static LogRetention start(
-            final ClusterMemberContext ctx,
-            final Supplier<AeronArchive.Context> archive,
-            final File clusterDirectory,
-            final LongSupplier snapshots,
-            final BooleanSupplier isLeader,
-            final ErrorHandler errorHandler) {
-        final LogRetention retention = new LogRetention(
-                archive,
-                clusterDirectory,
-                new LogPurge(ctx.snapshots().keep(), ctx.log().keepBytes()),
-                snapshots,
-                new LivingMembers(clusterDirectory, isLeader),
-                errorHandler);
-        retention.task.start();
-        return retention;
+    public void reclaimAtStart() {
+        if (!LogReach.isEmpty(clusterDirectory) && disk.shortfallBytes() > 0) {
+            final LogPurge.Outcome outcome = purge(LogPurge.UNBOUNDED, disk.shortfallBytes(), true);
+            disk.reclaim();
+            // The archive deletes files in the background.
+            final long deadlineNs = System.nanoTime()
+                    + (outcome.removedBytes() + outcome.removedSnapshots() > 0 ? RETRY_INTERVAL_NS : 0);
+            boolean isWaiting = true;
+            while (isWaiting && disk.freeBytes() < disk.neededForSnapshotBytes()) {
+                isWaiting = System.nanoTime() - deadlineNs < 0 && task.pause(CHECK_INTERVAL_MS);
+            }
+        }
+        final long freeBytes = disk.freeBytes();
+        if (freeBytes < disk.neededForSnapshotBytes()) {
+            throw new ServerException(
+                    "the disk of " + ctx.directory() + " is full: " + freeBytes + " bytes are free, and a member needs "
+                            + disk.neededForSnapshotBytes() + " to start; free space on it");
+        }
+    }
+
+    /** Starts the thread, which must be closed before the archive. */
+    public LogRetention start() {
+        task.start();
+        return this;
+    }
+
+    /** Whether only a new snapshot can free the space that is missing. May be called from any thread. */
+    public boolean wantsSnapshot() {
+        return snapshotWantedAfter == snapshots.getAsLong();
     }
 
     private void look() {
         final long nowNs = System.nanoTime();
         final long taken = snapshots.getAsLong();
-        if (taken == snapshotsSeen && !(isToBeRepeated && nowNs - triedNs >= RETRY_INTERVAL_NS)) {
+        final long shortfall = shortfallAfterJournal();
+        shortfallSeen = Math.min(shortfallSeen, shortfall);
+        final boolean isShorter =
+                shortfall - shortfallSeen > (shortfallSeen == 0 ? 0 : ctx.log().segmentBytes() / PASSES_PER_SEGMENT);
+        final boolean isRetryDue = isToBeRepeated && nowNs - triedNs >= RETRY_INTERVAL_NS;
+        if ((taken == snapshotsSeen && !isShorter && !isRetryDue) || LogReach.isEmpty(clusterDirectory)) {
             return;
         }
         snapshotsSeen = taken;
+        shortfallSeen = shortfall;
         triedNs = nowNs;
-        // Stays so where it fails.
+        // Stays so if the pass fails.
         isToBeRepeated = true;
-        isToBeRepeated = purge();
+        final LogPurge.Outcome outcome =
+                purge(disk.isNearlyFull() ? LogPurge.UNBOUNDED : needed.getAsLong(), shortfall, false);
+        isToBeRepeated = outcome.isHeldBack() || shortfall > 0;
+        snapshotWantedAfter = outcome.wantsSnapshot() ? taken : NEVER;
     }
 
-    private boolean purge() {
-        if (!new File(clusterDirectory, RecordingLog.RECORDING_LOG_FILE_NAME).exists()) {
-            return true;
+    /** Old journal files go before the log, but a failure to delete them must not keep the log from shrinking. */
+    private long shortfallAfterJournal() {
+        try {
+            return disk.shortfallBytes() == 0 ? 0 : disk.reclaim();
+        } catch (final JournalException | SnapshotException e) {
+            errors.onError(e);
+            return disk.shortfallBytes();
         }
+    }
+
+    private LogPurge.Outcome purge(final long neededPosition, final long shortfallBytes, final boolean isStarting) {
         try (AeronArchive own = AeronArchive.connect(archive.get());
                 RecordingLog recordings = new RecordingLog(clusterDirectory, false)) {
-            final LogPurge.Outcome outcome = purge.run(own, recordings, needed.getAsLong());
+            final LogPurge.Outcome outcome = purge.run(own, recordings, neededPosition, shortfallBytes, isStarting);
+            disk.onSnapshot(outcome.snapshotBytes());
             if (outcome.removedBytes() > 0 || outcome.removedSnapshots() > 0) {
                 LOGGER.info(
                         "{} bytes of the replicated log and {} parts of old snapshots were removed; the log now begins at"
@@ -104,7 +162,11 @@ public final class LogRetention implements AutoCloseable {
                         outcome.removedSnapshots(),
                         outcome.logStart());
             }
-            return outcome.isHeldBack();
+            return outcome;
+        } catch (final IOException e) {
+            // A second flush could succeed without having written anything.
+            task.end();
+            throw new DiskFaults(ctx.directory()).failure(e);
         }
     }
 

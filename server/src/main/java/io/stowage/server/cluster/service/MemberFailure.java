@@ -1,7 +1,9 @@
 package io.stowage.server.cluster.service;
 
+import io.stowage.server.HostFailedException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,7 +18,13 @@ public final class MemberFailure {
 
     private final AtomicReference<@Nullable Throwable> cause = new AtomicReference<>();
 
+    private final ErrorHandler errors;
     private volatile BooleanSupplier isLeaving = () -> false;
+
+    /** The first failure is also reported to this handler. */
+    public MemberFailure(final ErrorHandler errors) {
+        this.errors = errors;
+    }
 
     /** Tells how to know that the member leaves the cluster on purpose. */
     public void leavesWhen(final BooleanSupplier condition) {
@@ -35,6 +43,9 @@ public final class MemberFailure {
         }
         if (cause.compareAndSet(null, failed)) {
             LOGGER.error("the member is stopping: {}", failed.getMessage(), failed);
+            if (!(failed instanceof HostFailedException)) {
+                errors.onError(new HostFailedException(String.valueOf(failed.getMessage()), failed));
+            }
         }
         return new AgentTerminationException(failed);
     }

@@ -1,5 +1,6 @@
 package io.stowage.server.cluster.service;
 
+import io.stowage.engine.Engine;
 import io.stowage.server.ServerException;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
@@ -9,6 +10,9 @@ import io.stowage.server.journal.JournalEntryHandler;
 import io.stowage.server.journal.JournalException;
 import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.journal.JournalReader;
+import io.stowage.server.journal.JournalRetention;
+import io.stowage.server.snapshot.DiskSpace;
+import io.stowage.server.snapshot.SnapshotException;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -21,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes what a member applies into a journal of its own, so that every tool works on it. The cluster's log is the truth: a full
- * or broken disk ends the journal, until the next start, but never the member. What the journal has already when the cluster's
+ * Writes what a member applies into a journal of its own, so that every tool works on it. The cluster's log is the truth: a nearly full
+ * disk suspends the journal, and a new one begins from a snapshot once there is space. What the journal has already when the cluster's
  * log is replayed is compared with it, entry by entry.
  *
  * <p>Used by the service's thread; closed by another one once that has ended.
@@ -30,6 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberJournal implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberJournal.class);
     private static final long SPACE_CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int NO_FLAGS = 0;
     private static final JournalEntryHandler NOBODY =
             (position, timestampMs, sessionId, flags, buffer, offset, length) -> {};
@@ -37,29 +42,33 @@ public final class MemberJournal implements AutoCloseable {
     private final Supplier<Journal.Context> settings;
     private final JournalDirectoryLock lock;
     private final ErrorHandler errorHandler;
-    private final Supplier<@Nullable JournalFailedException> fault;
+    private final DiskSpace disk;
+    private final Engine engine;
     private @Nullable Journal journal;
     private @Nullable JournalComparison comparison;
     private @Nullable JournalAppender appender;
     private boolean isBatchOpen;
+    private boolean isSuspended;
     private long batchTimestampMs;
-    private long nextSpaceCheckNs;
+    private long nextSpaceCheckNs = System.nanoTime();
 
     /**
      * A journal that takes nothing before it is opened.
      *
      * @param settings a context that was not concluded, each time that it is asked.
-     * @param fault    asked now and then why it has to end, where somebody else found out; null: it goes on.
+     * @param engine   whose state a resumed journal begins with.
      */
     public MemberJournal(
             final Supplier<Journal.Context> settings,
             final JournalDirectoryLock lock,
             final ErrorHandler errorHandler,
-            final Supplier<@Nullable JournalFailedException> fault) {
+            final DiskSpace disk,
+            final Engine engine) {
         this.settings = settings;
         this.lock = lock;
         this.errorHandler = errorHandler;
-        this.fault = fault;
+        this.disk = disk;
+        this.engine = engine;
     }
 
     /**
@@ -69,6 +78,10 @@ public final class MemberJournal implements AutoCloseable {
      * @throws JournalException if the journal cannot be opened.
      */
     void open(final long position) {
+        if (disk.isNearlyFull()) {
+            suspend(nearlyFull());
+            return;
+        }
         try {
             openOwn(position);
         } catch (final JournalDamagedException damaged) {
@@ -169,7 +182,7 @@ public final class MemberJournal implements AutoCloseable {
             try {
                 append(target, timestampMs, sessionId, buffer, offset, length);
             } catch (final JournalFailedException e) {
-                end(e);
+                suspend(e);
             }
         } else if (comparison != null) {
             compare(comparison, position, timestampMs, sessionId, buffer, offset, length);
@@ -185,6 +198,9 @@ public final class MemberJournal implements AutoCloseable {
             final int length) {
         if (isBatchOpen && (timestampMs != batchTimestampMs || !target.fits(length))) {
             commit();
+            if (isSuspended) {
+                return;
+            }
         }
         if (!isBatchOpen) {
             target.beginBatch(timestampMs);
@@ -229,7 +245,7 @@ public final class MemberJournal implements AutoCloseable {
         try {
             target.commit();
         } catch (final JournalFailedException e) {
-            end(e);
+            suspend(e);
         }
         return 1;
     }
@@ -237,29 +253,65 @@ public final class MemberJournal implements AutoCloseable {
     /** Writes what was taken, and looks at the disk now and then. */
     int work(final long nowNs) {
         final int workCount = commit();
-        final JournalAppender target = appender;
-        if (target != null && nowNs - nextSpaceCheckNs >= 0) {
+        if (nowNs - nextSpaceCheckNs >= 0) {
             nextSpaceCheckNs = nowNs + SPACE_CHECK_INTERVAL_NS;
-            final JournalFailedException found = fault.get();
-            if (found != null) {
-                if (journal != null) {
-                    journal.giveUp();
-                }
-                end(found);
-            } else if (!target.checkSpace()) {
-                end(new JournalException("the journal's disk is nearly full, with " + target.freeBytes()
-                        + " bytes left; free space, then restart this member"));
+            if (appender != null && !appender.checkSpace()) {
+                suspend(nearlyFull());
+            } else if (isSuspended && disk.hasSpaceForJournal()) {
+                resume();
             }
         }
         return workCount;
     }
 
-    /** The member goes on without it. */
-    private void end(final JournalException why) {
+    private JournalException nearlyFull() {
+        return new JournalException("the disk is nearly full, with " + disk.freeBytes() + " bytes free");
+    }
+
+    /** The journal cannot be continued after a gap, so its files are given up for deletion. */
+    private void suspend(final RuntimeException why) {
         appender = null;
         isBatchOpen = false;
-        LOGGER.error("this member stops writing its journal until it is restarted: {}", why.getMessage());
+        isSuspended = true;
+        nextSpaceCheckNs = System.nanoTime() + RETRY_INTERVAL_NS;
+        LOGGER.warn("this member stops writing its journal until the disk can take it again: {}", why.getMessage());
         errorHandler.onError(why);
+        try {
+            setAside();
+        } catch (final JournalException e) {
+            errorHandler.onError(e);
+        }
+    }
+
+    private void setAside() {
+        final Journal open = journal;
+        journal = null;
+        if (open != null) {
+            open.giveUp();
+            open.close();
+        }
+        if (JournalRetention.hasJournal(lock.directory())) {
+            disk.setJournalAside(lock, engine.position());
+        }
+    }
+
+    /** Pauses the member while the snapshot is written. */
+    private void resume() {
+        try {
+            setAside();
+            if (engine.position() > 0) {
+                final SnapshotStore store = new SnapshotStore(lock.directory());
+                store.setAsideBeyond(engine.position());
+                store.publish(engine);
+                // No journal follows the older ones.
+                store.prune(1);
+            }
+            openOwn(engine.position());
+            isSuspended = false;
+            LOGGER.info("this member writes its journal again, from position {}", engine.position());
+        } catch (final JournalException | SnapshotException e) {
+            suspend(e);
+        }
     }
 
     @Override

@@ -13,18 +13,21 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.exceptions.AeronException;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.wire.DriverTime;
+import io.stowage.codecs.wire.MemberStatus;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.DiskFaults;
 import io.stowage.server.EmbeddedDriver;
 import io.stowage.server.ErrorRelay;
 import io.stowage.server.Host;
 import io.stowage.server.HostDirectory;
+import io.stowage.server.HostFailedException;
 import io.stowage.server.LimitsFile;
 import io.stowage.server.ResourceStack;
-import io.stowage.server.ServerErrorLog;
 import io.stowage.server.ServerException;
 import io.stowage.server.UdpEndpoint;
+import io.stowage.server.VitalThreads;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
@@ -59,13 +62,14 @@ import io.stowage.server.cluster.status.MemberStatuses;
 import io.stowage.server.cluster.status.StatusExchange;
 import io.stowage.server.door.DoorHost;
 import io.stowage.server.journal.JournalDirectoryLock;
-import io.stowage.server.journal.JournalFailedException;
+import io.stowage.server.journal.JournalRetention;
 import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.session.SessionShares;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.UUID;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.SystemEpochClock;
@@ -114,18 +118,18 @@ public final class MemberAssembly implements AutoCloseable {
     private final ErrorRelay errors;
     private final JournalDirectoryLock lock;
     private final ArchiveAccess archiveAccess;
-    private final MemberFailure failure = new MemberFailure();
+    private final MemberFailure failure;
     private final MemberFigures figures = new MemberFigures();
     private final MemberHost shared;
     private final MemberCore core;
     private volatile boolean hasEnded;
     private volatile @Nullable String movedTo;
-    private volatile @Nullable JournalFailedException journalFault;
 
     private MemberAssembly(final ClusterMemberContext ctx, final Host host) {
         this.ctx = ctx;
         this.host = host;
         this.errors = host.errors();
+        this.failure = new MemberFailure(errors);
         this.lock = host.openDirectory();
         this.archiveAccess = new ArchiveAccess(ctx.sessions(), this::isArchiveOpenToReaders);
         final MemberNames names = new MemberNames(ctx.members(), MemberListFile.read(ctx.directory()));
@@ -141,6 +145,9 @@ public final class MemberAssembly implements AutoCloseable {
         ArchiveEnds.mend(directory("archive"));
         host.keep(Archive.launch(archiveContext(errors)));
         final long logEnd = LogReach.requireWhole(this::ownArchive, directory(CLUSTER), ctx);
+        final LogRetention retention =
+                new LogRetention(ctx, host, this::ownArchive, this::snapshotCount, this::isLeader);
+        retention.reclaimAtStart();
         this.shared = new MemberHost(
                 failure,
                 figures,
@@ -155,6 +162,7 @@ public final class MemberAssembly implements AutoCloseable {
                 errors);
         this.core = host.keep(new MemberCore(this::launch));
         failure.leavesWhen(() -> !core.isIn());
+        host.supervise(this::progress, this::onFailure);
         core.join();
         status.waitsFor(this::obstacle);
         HostDirectory.keepMemberNumber(ctx.directory(), ctx.memberId());
@@ -173,12 +181,13 @@ public final class MemberAssembly implements AutoCloseable {
         host.keep(LeaderWatch.start(ctx.media().aeronDirectoryName(), core::hasLeader, errors));
         host.watchSecrets();
         host.keep(LogReach.start(ctx, this::ownArchive, logEnd, this::onUnreachable));
-        host.keep(LogRetention.start(
-                ctx, this::ownArchive, directory(CLUSTER), this::snapshotCount, this::isLeader, errors));
+        host.keep(retention.start());
         if (ctx.snapshots().isOn()) {
             host.keep(ClusterSnapshotSchedule.start(
                     ctx.snapshots().intervalBytes(),
-                    directory("archive").toPath(),
+                    host.disk(),
+                    grownBytes -> retention.wantsSnapshot()
+                            || (grownBytes >= ctx.log().segmentBytes() / 2 && isAnyDiskNearlyFull()),
                     figures::logPosition,
                     figures::firstLogPosition,
                     this::snapshotCount,
@@ -186,8 +195,10 @@ public final class MemberAssembly implements AutoCloseable {
                     errors));
         }
         if (ctx.isJournalOn()) {
-            // The cluster's log has all that this journal has: the member goes on.
-            host.scheduleSnapshots(figures::position, fault -> journalFault = fault);
+            // A suspended journal has no files, and so nothing to take a snapshot of.
+            host.scheduleSnapshots(
+                    () -> JournalRetention.hasJournal(ctx.directory()) ? figures.position() : 0,
+                    fault -> errors.onError(new DiskFaults(ctx.directory()).failure(fault)));
         }
         final MemberDoor door = shared.door();
         if (ctx.tlsEndpoint() != null) {
@@ -242,11 +253,12 @@ public final class MemberAssembly implements AutoCloseable {
                 () -> ctx.journal().copy().syncLevel(SyncLevel.PROCESS).errorHandler(errors),
                 lock,
                 errors,
-                () -> journalFault));
+                host.disk(),
+                engine));
         joined.keep(() -> host.summarise(engine));
         final Aeron client = joined.keep(ServiceClient.connect(ctx.media().aeronDirectoryName(), errors));
         joined.keep(ClusteredServiceContainer.launch(containerContext(client, engine, journal)));
-        return joined.keep(ConsensusModule.launch(consensusContext(errors)));
+        return joined.keep(ConsensusModule.launch(consensusContext()));
     }
 
     public static MemberAssembly start(final ClusterMemberContext ctx) {
@@ -346,7 +358,9 @@ public final class MemberAssembly implements AutoCloseable {
                 .fileSyncLevel(ctx.syncLevel() == SyncLevel.BATCH ? FORCED : LEFT_TO_THE_KERNEL)
                 .catalogFileSyncLevel(FORCED)
                 .recordChecksum(ArchiveEnds.CHECKSUM)
-                .errorHandler(errors);
+                .lowStorageSpaceThreshold(LogRetention.ARCHIVE_MIN_FREE_BYTES)
+                .threadFactory(new VitalThreads(errors, host::isClosing, this::termination))
+                .errorHandler(host.storageErrors());
     }
 
     private ClusteredServiceContainer.Context containerContext(
@@ -363,11 +377,12 @@ public final class MemberAssembly implements AutoCloseable {
                 .isRespondingService(false)
                 .appVersion(RULES_VERSION)
                 .idleStrategySupplier(ctx.idleStrategySupplier())
-                .errorHandler(errors)
+                .threadFactory(coreThreads())
+                .errorHandler(host.storageErrors())
                 .terminationHook(this::onTerminated);
     }
 
-    private ConsensusModule.Context consensusContext(final ErrorRelay errors) {
+    private ConsensusModule.Context consensusContext() {
         final UUID clusterId = ctx.clusterId();
         final boolean isLocal = ctx.members().areLoopback();
         return new ConsensusModule.Context()
@@ -401,7 +416,8 @@ public final class MemberAssembly implements AutoCloseable {
                 .authorisationServiceSupplier(ClusterAuthorisation::new)
                 .appVersion(RULES_VERSION)
                 .idleStrategySupplier(ctx.idleStrategySupplier())
-                .errorHandler(errors)
+                .threadFactory(coreThreads())
+                .errorHandler(host.storageErrors())
                 .terminationHook(this::onTerminated);
     }
 
@@ -437,14 +453,38 @@ public final class MemberAssembly implements AutoCloseable {
     /** A member that leaves to come back ends its agents too, which is no end. */
     private void onTerminated() {
         if (core.isIn() && failure.cause() == null && movedTo == null && !host.isClosing()) {
-            failure.stop(new ServerException(
-                    "Aeron Cluster terminated this member: it stalled for longer than media.liveness-timeout, or"
-                            + " its archive or disk failed; see its log and " + ServerErrorLog.FILE
-                            + " for the cause, then restart it"));
+            errors.onError(termination());
         }
         if (core.isIn() || failure.cause() != null) {
             end();
         }
+    }
+
+    /** Only the leader can start the snapshot that lets a follower delete its log. */
+    private boolean isAnyDiskNearlyFull() {
+        return shared.statuses().current(System.nanoTime()).stream().anyMatch(MemberStatus::isDiskNearlyFull);
+    }
+
+    private void onFailure(final HostFailedException why) {
+        failure.stop(why);
+        end();
+    }
+
+    private HostFailedException termination() {
+        return host.diagnose(
+                "Aeron Cluster terminated this member (thread "
+                        + Thread.currentThread().getName()
+                        + "), as it does after a stall of more than media.liveness-timeout; see 'stowage errors', then restart it");
+    }
+
+    private ThreadFactory coreThreads() {
+        return new VitalThreads(errors, () -> !core.isIn() || hasEnded || host.isClosing(), this::termination);
+    }
+
+    /** Stays the same only while committed entries wait to be applied. */
+    private long progress() {
+        final long applied = figures.logPosition();
+        return core.hasLeader() && core.commitPosition() > applied ? applied : System.nanoTime();
     }
 
     private void logStart() {

@@ -1,0 +1,37 @@
+package io.stowage.server.journal;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Holds disk blocks that no other process can take. They are allocated beyond the end of an empty file, so nothing is written, and a copy of the
+ * directory does not grow. Holds nothing on a file system without {@code fallocate}. One thread at a time.
+ */
+public final class ReserveFile {
+    private final Path file;
+
+    private long heldBytes;
+
+    /** The file may exist from an earlier run. */
+    public ReserveFile(final Path file) {
+        this.file = file;
+    }
+
+    /** Grows the reserve to this size. */
+    public void hold(final long bytes) throws IOException {
+        if (bytes > heldBytes) {
+            if (!Files.exists(file)) {
+                Files.createFile(file);
+            }
+            BlockAllocation.allocateBeyondEnd(file, bytes);
+            heldBytes = bytes;
+        }
+    }
+
+    /** Returns the blocks to the file system; false if there was no reserve. */
+    public boolean release() throws IOException {
+        heldBytes = 0;
+        return Files.deleteIfExists(file);
+    }
+}

@@ -1,0 +1,224 @@
+package io.stowage.server.snapshot;
+
+import io.stowage.server.DiskFaults;
+import io.stowage.server.journal.Journal;
+import io.stowage.server.journal.JournalDirectoryLock;
+import io.stowage.server.journal.JournalRetention;
+import io.stowage.server.journal.ReserveFile;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps free space on the disk of a data directory, by deleting history that a restart does not need. It deletes only as much as is missing from the
+ * target, in this order: journals that a member has set aside, journal files that snapshots cover, and all snapshots but the newest. A member's log
+ * retention makes up the rest. Thread-safe.
+ *
+ * <pre>
+ *   free space below                                     effect
+ *   the minimum + a margin + two snapshots (the target)  history is deleted, and snapshots are taken early
+ *   journal.min-free-bytes (the minimum)                 a server refuses commands; a member suspends its journal
+ *   the size of the reserve                              a member releases its reserve
+ * </pre>
+ */
+public final class DiskSpace {
+    private static final Logger LOGGER = LoggerFactory.getLogger(DiskSpace.class);
+    private static final String RESERVE_FILE = "snapshot.reserve";
+
+    /** The margin takes what is written while a snapshot is made. */
+    private static final long MAX_MARGIN_BYTES = 1L << 30;
+
+    private static final int MARGINS_PER_DISK = 4;
+
+    /** Beside two snapshots, the reserve holds this fraction of {@code journal.reserve-bytes} for the log. */
+    private static final int LOG_RESERVE_DIVISOR = 4;
+
+    private final Path directory;
+    private final File file;
+    private final long minFreeBytes;
+    private final long journalReserveBytes;
+    private final SnapshotSettings settings;
+    private final boolean isMember;
+    private final SnapshotStore store;
+    private final ReserveFile reserve;
+
+    private volatile long snapshotBytes;
+
+    /** Does not touch the directory yet. */
+    public DiskSpace(
+            final Path directory,
+            final Journal.Context journal,
+            final SnapshotSettings settings,
+            final boolean isMember) {
+        this.directory = directory;
+        this.file = directory.toFile();
+        this.minFreeBytes = journal.minFreeBytes();
+        this.journalReserveBytes = journal.reserveBytes();
+        this.settings = settings;
+        this.isMember = isMember;
+        this.store = new SnapshotStore(directory);
+        this.reserve = new ReserveFile(directory.resolve(RESERVE_FILE));
+    }
+
+    /** What this process may still write, in bytes. */
+    public long freeBytes() {
+        return file.getUsableSpace();
+    }
+
+    /** Whether less than {@code journal.min-free-bytes} is free. */
+    public boolean isNearlyFull() {
+        return missingBytes(minFreeBytes) > 0;
+    }
+
+    /** Bytes that are missing from the target. */
+    public long shortfallBytes() {
+        return missingBytes(targetBytes());
+    }
+
+    /** Whether a member can start a journal and stay clear of the minimum. Less than the target, at which reclaiming stops. */
+    public boolean hasSpaceForJournal() {
+        return freeBytes()
+                >= minFreeBytes
+                        + snapshotBytes
+                        + Math.max(marginBytes() / 2, journalReserveBytes + journalReserveBytes / 2);
+    }
+
+    /** Free space that a member needs to write or load a snapshot, allowing for growth of a quarter. */
+    public long neededForSnapshotBytes() {
+        return DiskFaults.FULL_BYTES + snapshotBytes + snapshotBytes / 4;
+    }
+
+    /** Notes the size of a snapshot; the largest one counts. */
+    public synchronized void onSnapshot(final long bytes) {
+        snapshotBytes = Math.max(snapshotBytes, bytes);
+    }
+
+    /** Whether space is short, and a new snapshot of the journal would allow a file to be deleted. */
+    public boolean wantsJournalSnapshot() {
+        return settings.isOn()
+                && shortfallBytes() > 0
+                && reclaim() > 0
+                && JournalRetention.secondFilePosition(directory) != Long.MAX_VALUE;
+    }
+
+    /** As {@link #reclaim}, before the journal is open. A member gives up its whole journal if the disk stays nearly full. */
+    public synchronized void reclaimAtStart(final JournalDirectoryLock lock) {
+        if (shortfallBytes() == 0) {
+            return;
+        }
+        store.deleteUnfinished();
+        reclaim();
+        if (isMember && isNearlyFull() && JournalRetention.hasJournal(directory)) {
+            setJournalAside(lock, store.newestPosition());
+            reclaim();
+        }
+    }
+
+    /** Renames a member's closed journal, which is then the first to be deleted. */
+    public synchronized Path setJournalAside(final JournalDirectoryLock lock, final long position) {
+        return Journal.setAside(lock, position);
+    }
+
+    /** Deletes files until the target is reached, and returns the bytes that are still missing. */
+    public synchronized long reclaim() {
+        try {
+            if (shortfallBytes() > 0) {
+                store.list().forEach(snapshot -> onSnapshot(snapshot.bytes()));
+                deleteHistory();
+            }
+            if (isMember) {
+                adjustReserve();
+            }
+        } catch (final IOException | UncheckedIOException e) {
+            throw new SnapshotException("cannot reclaim disk space in " + directory + " (" + e + ")", e);
+        }
+        return shortfallBytes();
+    }
+
+    private void deleteHistory() throws IOException {
+        int deleted = isMember ? deleteSetAside() : 0;
+        // With automatic snapshots switched off, a server's history is the operator's to manage.
+        if (isMember || settings.isOn()) {
+            final int snapshots = store.list().size();
+            for (int keep = Math.min(settings.keep(), snapshots); keep > 0 && shortfallBytes() > 0; keep--) {
+                final long covered = store.prune(keep);
+                while (shortfallBytes() > 0 && JournalRetention.removeOldest(directory, covered)) {
+                    deleted++;
+                }
+            }
+            deleted += Math.max(0, snapshots - store.list().size());
+        }
+        if (deleted > 0) {
+            LOGGER.info(
+                    "disk space is low: deleted {} old journal and snapshot files; {} bytes are free",
+                    deleted,
+                    freeBytes());
+        }
+    }
+
+    private int deleteSetAside() throws IOException {
+        int deleted = 0;
+        try (DirectoryStream<Path> found =
+                Files.newDirectoryStream(directory, "{journal.before-,snapshots.beyond-}[0-9]*")) {
+            for (final Path path : found) {
+                deleted += deleteWhileShort(path);
+            }
+        }
+        return deleted;
+    }
+
+    /** In the order of the names, which is the oldest first. */
+    private int deleteWhileShort(final Path path) throws IOException {
+        if (shortfallBytes() == 0) {
+            return 0;
+        }
+        if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            return Files.deleteIfExists(path) ? 1 : 0;
+        }
+        int deleted = 0;
+        boolean isEmpty = true;
+        try (Stream<Path> children = Files.list(path)) {
+            for (final Path child : children.sorted().toList()) {
+                deleted += deleteWhileShort(child);
+                isEmpty &= Files.notExists(child, LinkOption.NOFOLLOW_LINKS);
+            }
+        }
+        if (isEmpty) {
+            Files.delete(path);
+        }
+        return deleted;
+    }
+
+    /** A restart needs space for two snapshots: a copy of the one that it loads, and the next. */
+    private void adjustReserve() throws IOException {
+        final long bytes = 2 * snapshotBytes + journalReserveBytes / LOG_RESERVE_DIVISOR;
+        final long releaseBelow = Math.max(bytes, neededForSnapshotBytes());
+        if (missingBytes(releaseBelow) > 0) {
+            if (reserve.release()) {
+                LOGGER.warn("the disk of {} is full: released the space reserved for a snapshot", directory);
+            }
+        } else if (journalReserveBytes > 0 && freeBytes() >= Math.max(minFreeBytes, 2 * releaseBelow) + bytes) {
+            reserve.hold(bytes);
+        }
+    }
+
+    private long targetBytes() {
+        return minFreeBytes + marginBytes() + 2 * snapshotBytes;
+    }
+
+    private long marginBytes() {
+        return Math.min(MAX_MARGIN_BYTES, file.getTotalSpace() / MARGINS_PER_DISK);
+    }
+
+    /** A file system that cannot be queried reports no size and no free space, which is no reason to delete anything. */
+    private long missingBytes(final long wantedBytes) {
+        return file.getTotalSpace() == 0 ? 0 : Math.max(0, wantedBytes - freeBytes());
+    }
+}
