@@ -42,6 +42,7 @@
     <module>sim</module>
     <module>bench</module>
     <module>examples</module>
+    <module>system-tests</module>
     <module>tools</module>
   </modules>
 

@@ -93,6 +93,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- For ModuleRulesTest. -->
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-system-tests</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>

@@ -52,6 +52,7 @@ class ModuleRulesTest {
         "console,  codecs engine client server common planner",
         "agent,    codecs probe engine client server common",
         "sim,      codecs model engine client scenario",
+        "system,   codecs client scenario faults",
         "tools,    codecs probe engine client scenario server common api planner console agent sim",
     })
     void shouldUseOnlyWhatIsBelow(final String module, final String below) {
@@ -68,7 +69,7 @@ class ModuleRulesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tools", "common", "planner", "scenario"})
+    @ValueSource(strings = {"tools", "common", "planner", "scenario", "system"})
     void shouldHaveNoCycleBetweenThePackagesOfAModule(final String module) {
         slices().matching("io.stowage.(**)")
                 .should()

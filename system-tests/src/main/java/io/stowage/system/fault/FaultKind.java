@@ -1,0 +1,49 @@
+package io.stowage.system.fault;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** What can go wrong. {@link Injector} has the steps of each kind. */
+public enum FaultKind {
+    PARTITION,
+    ONE_WAY_PARTITION,
+    DEPOSED_LEADER,
+    PAUSE,
+    KILL,
+    POWER_CUT,
+    POWER_CUT_OF_ALL,
+    POWER_CUT_IN_SNAPSHOT,
+    POWER_CUT_IN_ELECTION,
+    WIPED,
+    WIPED_VOTER,
+    FOREIGN,
+    SLOW_DISK,
+    FULL_DISK,
+    READ_ONLY_DISK,
+    LOST_SHARED_MEMORY,
+    DNS;
+
+    /** Whether it may be added to another fault. A round replaces at most one data directory, and needs a writable disk for that. */
+    boolean canBeAdded() {
+        return this != WIPED && this != FOREIGN && this != READ_ONLY_DISK && !isStaged();
+    }
+
+    /** Whether it builds a particular situation, which a concurrent fault would spoil. */
+    boolean isStaged() {
+        return this == DEPOSED_LEADER || this == WIPED_VOTER;
+    }
+
+    public static FaultKind parse(final String name) {
+        return Stream.of(values())
+                .filter(kind -> kind.toString().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "unknown fault " + name + "; the faults are " + Arrays.toString(values())));
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,48 @@
+package io.stowage.system.fault;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** An endless sequence of rounds of overlapping faults. Every kind opens a round before any kind opens its next one. */
+public final class Schedule {
+    private final SplittableRandom random;
+    private final List<FaultKind> kinds;
+    private final List<FaultKind> remaining = new ArrayList<>();
+
+    public Schedule(final long seed, final Set<FaultKind> kinds) {
+        random = new SplittableRandom(seed);
+        this.kinds = kinds.stream().sorted().toList();
+    }
+
+    public List<Fault> nextRound() {
+        if (remaining.isEmpty()) {
+            remaining.addAll(kinds);
+            Collections.shuffle(remaining, random);
+        }
+        final Fault first = fault(remaining.removeLast(), 0);
+        final List<Fault> round = new ArrayList<>(List.of(first));
+        final List<FaultKind> others = new ArrayList<>(kinds);
+        others.removeIf(kind -> !kind.canBeAdded() || kind == first.kind());
+        Collections.shuffle(others, random);
+        final int count = first.kind().isStaged() ? 0 : Math.min(random.nextInt(3), others.size());
+        for (final FaultKind kind : others.subList(0, count)) {
+            round.add(fault(kind, random.nextLong(first.durationMs())));
+        }
+        return round;
+    }
+
+    private Fault fault(final FaultKind kind, final long delayMs) {
+        final long durationMs = switch (kind) {
+            case KILL, POWER_CUT, POWER_CUT_OF_ALL, POWER_CUT_IN_SNAPSHOT, POWER_CUT_IN_ELECTION ->
+                random.nextLong(200, 6000);
+            case DEPOSED_LEADER -> random.nextLong(5000, 8000);
+            case WIPED_VOTER, FOREIGN, SLOW_DISK, FULL_DISK, DNS -> random.nextLong(12_000, 25_000);
+            // On both sides of the election timeout (1 s) and the liveness timeout (10 s).
+            default -> random.nextLong(500, 15_000);
+        };
+        return new Fault(kind, delayMs, durationMs, random.nextBoolean() ? 0 : random.nextInt(1, 3), random.nextLong());
+    }
+}

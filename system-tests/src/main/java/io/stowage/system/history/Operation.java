@@ -1,0 +1,61 @@
+package io.stowage.system.history;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * One request, as its client saw it. All clients share one clock.
+ *
+ * @param member the member that answered or, without an answer, that the request was sent to.
+ * @param endNs when the answer arrived or the client gave up.
+ * @param position the log position in the acknowledgement.
+ */
+public record Operation(
+        String client, int member, long startNs, long endNs, Outcome outcome, long position, Action action) {
+    /** What the client knows about the effect. */
+    public enum Outcome {
+        /** The state machine executed it. */
+        ACKNOWLEDGED,
+        /** It was not sent, or the answer says that nothing was done. */
+        REFUSED,
+        /** It was sent, and may or may not have taken effect. */
+        ABANDONED
+    }
+
+    /** The request and, if it was acknowledged, its result. */
+    public sealed interface Action {}
+
+    /** Sets a register to a value that no other write uses. */
+    public record Write(int register, long value) implements Action {}
+
+    /** Reads all registers. */
+    public record Read(List<Long> values) implements Action {}
+
+    /** Reserves one segment on each of these chunks; on none if there was no space. */
+    public record Reserve(List<Integer> chunks) implements Action {}
+
+    /** Releases everything that the client has reserved. */
+    public record Release() implements Action {}
+
+    /** Reads the number of allocated segments of each chunk. */
+    public record Audit(Map<Integer, Long> segments) implements Action {}
+
+    public boolean isAcknowledged() {
+        return outcome == Outcome.ACKNOWLEDGED;
+    }
+
+    @Override
+    public String toString() {
+        return String.format(
+                Locale.ROOT,
+                "%.3f..%.3f %s member=%d %s position=%d %s",
+                startNs / 1e9,
+                endNs / 1e9,
+                client,
+                member,
+                outcome,
+                position,
+                action);
+    }
+}

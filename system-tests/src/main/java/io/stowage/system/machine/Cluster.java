@@ -1,0 +1,108 @@
+package io.stowage.system.machine;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The machines of a run, and the installation of a cluster on them. All files are in a tmpfs that ends with the mount namespace. */
+public final class Cluster {
+    /** Hides the host's {@code /run}, and with it any name service cache. */
+    private static final Path SCRATCH = Path.of("/run");
+
+    private final Path launcher;
+    private final List<String> settings;
+    private final Network network;
+    private final NameServer nameServer;
+    private final List<Machine> machines = new ArrayList<>();
+    private final Path files = SCRATCH.resolve("files");
+    private final Path previous = SCRATCH.resolve("previous");
+
+    public Cluster(final Path launcher, final List<String> settings, final Path output, final Timeline timeline)
+            throws Exception {
+        this.launcher = launcher;
+        this.settings = settings;
+        // /etc/resolv.conf may be a link into /run, whose target must exist to be mounted over.
+        Shell.run("""
+                resolver=$(readlink -m /etc/resolv.conf)
+                mount -t tmpfs shm /dev/shm
+                mount -t tmpfs --make-shared scratch $1
+                case $resolver in $1/*) install -D /dev/null "$resolver" ;; esac
+                """, SCRATCH);
+        network = new Network(SCRATCH);
+        nameServer = new NameServer(SCRATCH);
+        for (final int id : Network.MEMBERS) {
+            machines.add(new Machine(id, SCRATCH.resolve("machine-" + id), network, launcher, output, timeline));
+        }
+    }
+
+    public Network network() {
+        return network;
+    }
+
+    public NameServer nameServer() {
+        return nameServer;
+    }
+
+    public List<Machine> machines() {
+        return machines;
+    }
+
+    /** The secret and certificates of a client role. */
+    public Path clientFiles(final String role) {
+        return files.resolve("clients").resolve(role);
+    }
+
+    /** What {@code stowage init} wrote for a member. */
+    public Path initialFiles(final Machine machine) {
+        return files.resolve("member-" + machine.id());
+    }
+
+    /** The machine's data directory in the cluster that was {@linkplain #retire retired}. */
+    public Path foreignDirectory(final Machine machine) {
+        return previous.resolve("member-" + machine.id());
+    }
+
+    public void startNew() {
+        Shell.run("rm -rf $2; \"$1\" init --dir $2 --tls --members $3", launcher, files, Network.memberList());
+        for (final Machine machine : machines) {
+            Shell.append(initialFiles(machine).resolve("stowage.conf"), String.join("\n", settings) + "\n");
+        }
+        start(files);
+    }
+
+    /** Starts a cluster with the UUID, secrets and state of the retired one. */
+    public void startRestored() {
+        final Path restored = SCRATCH.resolve("restored");
+        Shell.run(
+                "\"$1\" cluster restore --from $2/member-0 --certificates $3 --dir $4 --members $5",
+                launcher,
+                previous,
+                files,
+                restored,
+                Network.memberList());
+        start(restored);
+    }
+
+    /** Stops the cluster, and keeps its directories for use as foreign ones. */
+    public void retire() {
+        stop();
+        copyData(previous);
+    }
+
+    public void copyData(final Path directory) {
+        machines.forEach(machine -> machine.copyData(directory));
+    }
+
+    public void stop() {
+        machines.forEach(machine -> machine.supervisor().kill());
+    }
+
+    private void start(final Path directories) {
+        for (final Machine machine : machines) {
+            machine.reinstall(directories.resolve("member-" + machine.id())).run();
+            machine.takeLostWrites();
+            machine.supervisor().forgetCauses();
+            machine.supervisor().release();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.stowage.system.machine;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** An injected reason for a member to exit, with the words that name it. */
+public enum ExitCause {
+    STALL("stall|pause|slow|timeout|timed out"),
+    FULL_DISK("full|space"),
+    READ_ONLY_DISK("read-only"),
+    SHARED_MEMORY("shared memory|/dev/shm"),
+    FOREIGN_DIRECTORY("(another|different|other|earlier) cluster|identity|restore"),
+    DNS("resolve|DNS");
+
+    private static final Pattern ERROR_LINE = Pattern.compile("stowage: \\S.*");
+    private static final Pattern UNEXPLAINED = Pattern.compile("\\bnull\\b|(Exception|Error|:)\\s*$|internal error");
+
+    private final Pattern words;
+
+    ExitCause(final String words) {
+        this.words = Pattern.compile(words, Pattern.CASE_INSENSITIVE);
+    }
+
+    /** Whether a member's last line is an error message with a cause, which must be among the injected ones if there are any. */
+    static boolean isNamed(final String lastLine, final Set<ExitCause> injected) {
+        return ERROR_LINE.matcher(lastLine).matches()
+                && !UNEXPLAINED.matcher(lastLine).find()
+                && (injected.isEmpty()
+                        || injected.stream()
+                                .anyMatch(cause -> cause.words.matcher(lastLine).find()));
+    }
+}

@@ -1,0 +1,162 @@
+package io.stowage.system.machine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+
+/** The machine of one member: its network namespace, disk, shared memory and boot id. Thread-safe. */
+public final class Machine {
+    private static final String BOOT = """
+            mount --bind "$1/shm" /dev/shm
+            mount --bind "$1/boot_id" /proc/sys/kernel/random/boot_id
+            exec "$2" serve --dir "$3" -D admin.endpoint=$4
+            """;
+    private static final int PROBE_TIMEOUT_MS = 3000;
+
+    private final int id;
+    private final Path directory;
+    private final Disk disk;
+    private final FlushDelay flushDelay;
+    private final Supervisor supervisor;
+    private boolean lostWrites;
+
+    Machine(
+            final int id,
+            final Path directory,
+            final Network network,
+            final Path launcher,
+            final Path output,
+            final Timeline timeline)
+            throws Exception {
+        this.id = id;
+        this.directory = Files.createDirectory(directory);
+        disk = new Disk(directory);
+        flushDelay = new FlushDelay(directory);
+        Files.createDirectory(directory.resolve("shm"));
+        clearMemory();
+        // Unmounts propagate into the member's namespace, so it does not keep another member's file system alive.
+        final ProcessBuilder command = new ProcessBuilder(
+                "nsenter", "--net=" + network.namespace(id), "unshare", "--mount", "--propagation=slave");
+        command.command().addAll(Shell.command(BOOT, directory, launcher, disk.dataDirectory(), Network.address(id)));
+        command.directory(output.toFile()).environment().putAll(flushDelay.environment());
+        command.environment()
+                .merge(
+                        "STOWAGE_OPTS",
+                        "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xms32m",
+                        (given, own) -> own + " " + given);
+        supervisor = new Supervisor("member " + id, command, output.resolve("member-" + id + ".log"), timeline);
+    }
+
+    public int id() {
+        return id;
+    }
+
+    public Supervisor supervisor() {
+        return supervisor;
+    }
+
+    /** The status code and body of {@code /readyz}, or the error. */
+    public String readiness() {
+        try {
+            final URI uri = URI.create("http://" + Network.address(id) + ":" + Network.BASE_PORT + "/readyz");
+            final HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+            connection.setConnectTimeout(PROBE_TIMEOUT_MS);
+            connection.setReadTimeout(PROBE_TIMEOUT_MS);
+            final int status = connection.getResponseCode();
+            try (InputStream body = status == 200 ? connection.getInputStream() : connection.getErrorStream()) {
+                return status + " " + (body == null ? "" : new String(body.readAllBytes(), UTF_8).strip());
+            }
+        } catch (final IOException failure) {
+            return "unreachable: " + failure.getMessage();
+        }
+    }
+
+    public boolean isReady() {
+        return readiness().startsWith("200");
+    }
+
+    public boolean isListening() {
+        return !readiness().startsWith("unreachable");
+    }
+
+    public synchronized Repair cutPower() {
+        final Repair restart = supervisor.kill();
+        disk.powerCycle();
+        clearMemory();
+        lostWrites = true;
+        return restart;
+    }
+
+    /** Replaces the data directory with a copy of this one. The member stays down until the repair. */
+    public synchronized Repair reinstall(final Path files) {
+        lostWrites = true;
+        return shutDownAndChange("rm -rf data; cp -a \"$1\" data", files);
+    }
+
+    /** Reboots with a copy of another directory. The repair reboots with the member's own. */
+    public Repair bootFrom(final Path foreign) {
+        supervisor.allow(ExitCause.FOREIGN_DIRECTORY);
+        shutDownAndChange("mv data own; cp -a \"$1\" data", foreign).run();
+        return () -> shutDownAndChange("rm -rf data; mv own data", foreign).run();
+    }
+
+    public Repair slowDisk(final long flushDelayMs) {
+        supervisor.allow(ExitCause.STALL);
+        flushDelay.set(flushDelayMs);
+        return () -> flushDelay.set(0);
+    }
+
+    public Repair fillDisk(final long remainingBytes) {
+        supervisor.allow(ExitCause.FULL_DISK);
+        disk.fill(remainingBytes);
+        return disk::removeFiller;
+    }
+
+    /** The repair is a reset of the machine, because the file system must be mounted again. */
+    public Repair makeDiskReadOnly() {
+        supervisor.allow(ExitCause.READ_ONLY_DISK);
+        disk.makeReadOnly();
+        return () -> cutPower().run();
+    }
+
+    public synchronized void deleteSharedMemory() {
+        supervisor.allow(ExitCause.SHARED_MEMORY);
+        // A running member may add a file to a directory that is being deleted.
+        Shell.run("rm -rf \"$1\"/shm/* || rm -rf \"$1\"/shm/*", directory);
+        lostWrites = true;
+    }
+
+    /** Whether the member has lost unflushed writes, or must assume so, since the last call. */
+    public synchronized boolean takeLostWrites() {
+        final boolean result = lostWrites;
+        lostWrites = false;
+        return result;
+    }
+
+    public void flushDisk() {
+        disk.flush();
+    }
+
+    /** Copies the data directory of a stopped member. */
+    void copyData(final Path parent) {
+        Shell.run("mkdir -p \"$2\"; cp -a --sparse=always \"$1\" \"$2/member-$3\"", disk.dataDirectory(), parent, id);
+    }
+
+    private synchronized Repair shutDownAndChange(final String script, final Path argument) {
+        final Repair restart = supervisor.kill();
+        disk.change(script, argument);
+        clearMemory();
+        return restart;
+    }
+
+    private void clearMemory() {
+        Shell.run("find \"$1/shm\" -mindepth 1 -delete; echo $2 >\"$1/boot_id\"", directory, UUID.randomUUID());
+    }
+}
