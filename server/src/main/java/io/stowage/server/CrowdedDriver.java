@@ -42,9 +42,13 @@ public final class CrowdedDriver implements AutoCloseable {
      * @return the driver, to be closed by the caller.
      */
     public static CrowdedDriver launch(final MediaDriver.Context context) {
+        return launch(context, DatagramFilter.NONE);
+    }
+
+    static CrowdedDriver launch(final MediaDriver.Context context, final DatagramFilter filter) {
         final DriverNews news = new DriverNews(context.sharedIdleStrategy());
-        context.receiveChannelEndpointSupplier(CrowdedReceiveEndpoint.supplier(news))
-                .sendChannelEndpointSupplier(CrowdedSendEndpoint.supplier(news));
+        context.receiveChannelEndpointSupplier(CrowdedReceiveEndpoint.supplier(news, filter))
+                .sendChannelEndpointSupplier(CrowdedSendEndpoint.supplier(news, filter));
         context.cachedEpochClock(new DriverClock(context.aeronDirectoryName()));
         if (isDefault(Configuration.SOCKET_RCVBUF_LENGTH_PROP_NAME)) {
             final long allowed = SystemLimits.read().receiveBufferBytes();

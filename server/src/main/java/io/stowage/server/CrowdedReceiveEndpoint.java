@@ -36,6 +36,8 @@ final class CrowdedReceiveEndpoint extends ReceiveChannelEndpoint {
 
     private final Received received;
     private final DriverNews news;
+    private final DatagramFilter filter;
+    private final int port;
 
     private CrowdedReceiveEndpoint(
             final UdpChannel channel,
@@ -43,17 +45,20 @@ final class CrowdedReceiveEndpoint extends ReceiveChannelEndpoint {
             final AtomicCounter status,
             final MediaDriver.Context context,
             final Received received,
-            final DriverNews news) {
+            final DriverNews news,
+            final DatagramFilter filter) {
         super(channel, dispatcher, status, context);
         this.received = received;
         this.news = news;
+        this.filter = filter;
+        this.port = channel.remoteData().getPort();
     }
 
     /** Makes such endpoints for one driver. */
-    static ReceiveChannelEndpointSupplier supplier(final DriverNews news) {
+    static ReceiveChannelEndpointSupplier supplier(final DriverNews news, final DatagramFilter filter) {
         final Received received = new Received();
         return (channel, dispatcher, status, context) ->
-                new CrowdedReceiveEndpoint(channel, dispatcher, status, context, received, news);
+                new CrowdedReceiveEndpoint(channel, dispatcher, status, context, received, news, filter);
     }
 
     @Override
@@ -80,12 +85,25 @@ final class CrowdedReceiveEndpoint extends ReceiveChannelEndpoint {
         takeWhatWaits(transportIndex);
     }
 
+    @Override
+    public void receiveHook(final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {
+        if (FrameDescriptor.frameType(buffer, 0) == DataHeaderFlyweight.HDR_TYPE_EXT) {
+            final ByteBuffer reply = filter.reply(port, buffer, length, source);
+            if (reply != null) {
+                sendTo(reply, source);
+            }
+        }
+    }
+
     private int onData(
             final DataHeaderFlyweight header,
             final UnsafeBuffer buffer,
             final int length,
             final InetSocketAddress source,
             final int transportIndex) {
+        if (!filter.accepts(port, buffer, length)) {
+            return length;
+        }
         if (length > DataHeaderFlyweight.HEADER_LENGTH) {
             news.heard();
         } else if (revokesCatchUpReplay(header, buffer, length)) {

@@ -30,26 +30,30 @@ final class CrowdedSendEndpoint extends SendChannelEndpoint {
     private final QuietHeartbeats heartbeats = new QuietHeartbeats();
     private final Received received;
     private final DriverNews news;
+    private final DatagramFilter filter;
 
     private CrowdedSendEndpoint(
             final UdpChannel channel,
             final AtomicCounter status,
             final MediaDriver.Context context,
             final Received received,
-            final DriverNews news) {
+            final DriverNews news,
+            final DatagramFilter filter) {
         super(channel, status, context);
         this.received = received;
         this.news = news;
+        this.filter = filter;
     }
 
     /** Makes such endpoints for one driver. */
-    static SendChannelEndpointSupplier supplier(final DriverNews news) {
+    static SendChannelEndpointSupplier supplier(final DriverNews news, final DatagramFilter filter) {
         final Received received = new Received();
-        return (channel, status, context) -> new CrowdedSendEndpoint(channel, status, context, received, news);
+        return (channel, status, context) -> new CrowdedSendEndpoint(channel, status, context, received, news, filter);
     }
 
     @Override
     public int send(final ByteBuffer datagram) {
+        filter.onSend(datagram);
         return heartbeats.isSpared(datagram) ? datagram.remaining() : super.send(datagram);
     }
 

@@ -61,10 +61,12 @@ public final class EmbeddedDriver implements AutoCloseable {
             final MediaContext media,
             final SessionContext sessions,
             final ErrorHandler errorHandler,
+            final DatagramFilter filter,
             final UnaryOperator<MediaDriver.Context> adjust) {
         return launch(
                 media,
                 errorHandler,
+                filter,
                 settings -> adjust.apply(settings.counterValuesBufferLength(counterBytes(sessions.maxSessions()))
                         .imageLivenessTimeoutNs(
                                 Math.max(settings.imageLivenessTimeoutNs(), sessions.sessionTimeoutNs()))
@@ -82,20 +84,30 @@ public final class EmbeddedDriver implements AutoCloseable {
             final MediaContext media,
             final ErrorHandler errorHandler,
             final UnaryOperator<MediaDriver.Context> adjust) {
+        return launch(media, errorHandler, DatagramFilter.NONE, adjust);
+    }
+
+    private static EmbeddedDriver launch(
+            final MediaContext media,
+            final ErrorHandler errorHandler,
+            final DatagramFilter filter,
+            final UnaryOperator<MediaDriver.Context> adjust) {
         final String directory = media.aeronDirectoryName();
         final boolean ownerIsGone = media.isDirectoryDerived() || MediaDriverProcess.isGone(directory);
         final AtomicBoolean isClosing = new AtomicBoolean();
         final ThreadFactory threads = new VitalThreads(errorHandler, isClosing::get);
         try {
             return new EmbeddedDriver(
-                    CrowdedDriver.launch(adjust.apply(driverContext(media, errorHandler)
-                            .dirDeleteOnStart(ownerIsGone)
-                            .sharedThreadFactory(threads)
-                            .sharedNetworkThreadFactory(threads)
-                            .conductorThreadFactory(threads)
-                            .senderThreadFactory(threads)
-                            .receiverThreadFactory(threads)
-                            .asyncExecutorThreadFactory(threads))),
+                    CrowdedDriver.launch(
+                            adjust.apply(driverContext(media, errorHandler)
+                                    .dirDeleteOnStart(ownerIsGone)
+                                    .sharedThreadFactory(threads)
+                                    .sharedNetworkThreadFactory(threads)
+                                    .conductorThreadFactory(threads)
+                                    .senderThreadFactory(threads)
+                                    .receiverThreadFactory(threads)
+                                    .asyncExecutorThreadFactory(threads)),
+                            filter),
                     errorHandler,
                     isClosing);
         } catch (final ActiveDriverException e) {

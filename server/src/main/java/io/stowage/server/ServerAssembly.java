@@ -87,7 +87,8 @@ final class ServerAssembly implements AutoCloseable {
         new MachineSetup(ctx.machine()).lockMemory(state.engine());
 
         final EmbeddedDriver driver = ctx.media().useEmbeddedDriver()
-                ? host.keep(EmbeddedDriver.launch(ctx.media(), ctx.sessions(), errors, settings -> settings))
+                ? host.keep(EmbeddedDriver.launch(
+                        ctx.media(), ctx.sessions(), errors, DatagramFilter.NONE, settings -> settings))
                 : null;
         final AgentInvoker driverInvoker = driver == null ? null : driver.invoker();
         final Aeron aeron = host.keep(connect(ctx, driverInvoker, errors));

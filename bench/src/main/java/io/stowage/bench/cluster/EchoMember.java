@@ -5,6 +5,7 @@ import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.stowage.server.DatagramFilter;
 import io.stowage.server.EmbeddedDriver;
 import io.stowage.server.ResourceStack;
 import io.stowage.server.cluster.ClusterMemberContext;
@@ -30,7 +31,8 @@ final class EchoMember implements RunningMember {
         ctx = settings.context().conclude();
         final ErrorHandler errors = Throwable::printStackTrace;
         try {
-            opened.keep(EmbeddedDriver.launch(ctx.media(), ctx.sessions(), errors, driver -> driver));
+            opened.keep(
+                    EmbeddedDriver.launch(ctx.media(), ctx.sessions(), errors, DatagramFilter.NONE, driver -> driver));
             opened.keep(Archive.launch(archiveContext(errors)));
             opened.keep(ClusteredServiceContainer.launch(containerContext(settings, errors)));
             consensusModule = opened.keep(ConsensusModule.launch(consensusContext(errors)));

@@ -49,6 +49,11 @@ public record MemberEndpoints(List<Member> members) {
             return endpoint(CONSENSUS);
         }
 
+        /** The port of {@link #consensus}. */
+        public int consensusPort() {
+            return port + CONSENSUS;
+        }
+
         /** Where the other members, and backups, reach its archive: host:port. */
         public String archive() {
             return endpoint(ARCHIVE);

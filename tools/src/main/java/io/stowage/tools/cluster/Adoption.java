@@ -11,6 +11,11 @@ import io.stowage.server.HostDirectory;
 import io.stowage.server.LimitsFile;
 import io.stowage.server.OwnerOnly;
 import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.join.ClusterIdentity;
+import io.stowage.server.cluster.log.LogCopy;
+import io.stowage.server.cluster.log.LogFiles;
+import io.stowage.server.cluster.log.LogRecovery;
+import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.start.FirstState;
 import io.stowage.server.config.Key;
 import io.stowage.server.journal.JournalDirectoryLock;
@@ -39,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.SystemEpochClock;
@@ -191,7 +197,7 @@ final class Adoption {
         return file == null ? null : file.toAbsolutePath().getParent();
     }
 
-    Adopted run() {
+    Adopted run(final Consumer<String> warnings) {
         final Path work = to.resolve(WORK);
         try {
             OwnerOnly.createFolder(to);
@@ -207,7 +213,7 @@ final class Adoption {
                 }
                 IoUtil.delete(work.toFile(), true);
                 OwnerOnly.createFolder(work);
-                prepare(work);
+                prepare(work, warnings);
             }
             return moveIntoPlace(work);
         } catch (final IOException e) {
@@ -249,7 +255,7 @@ final class Adoption {
         return settings.string(Key.TLS_ENDPOINT).isBlank() ? List.of() : TlsSetup.targets(to, false);
     }
 
-    private void prepare(final Path work) throws IOException {
+    private void prepare(final Path work, final Consumer<String> warnings) throws IOException {
         // A backup belongs to nobody; whatever was started has a lock, and does not write while this one holds it.
         final boolean isOwned = source == Source.ORIGINAL && Files.exists(from.resolve(LOCK));
         final JournalDirectoryLock lock =
@@ -258,7 +264,7 @@ final class Adoption {
             final Path prepared = OwnerOnly.createFolder(work.resolve(PREPARED));
             final Path server;
             if (HostDirectory.hasClusterState(from)) {
-                server = serverOf(work.resolve("merged"));
+                server = serverOf(work.resolve("merged"), warnings);
             } else if (Backup.isSnapshotOnly(from)) {
                 server = serverOfSnapshot(work.resolve("loaded"));
             } else {
@@ -281,6 +287,7 @@ final class Adoption {
                 result = startMembers(work, prepared, server, limits, members, isCopy);
             }
             copySecretsOfRoles(prepared);
+            DurableFiles.forceTree(prepared);
             if (isOwned) {
                 HostDirectory.giveAway(from, "to " + to);
             }
@@ -309,7 +316,7 @@ final class Adoption {
     }
 
     /** One member goes on alone with what the cluster had agreed on; its own journal is that of a server. */
-    private Path serverOf(final Path merged) throws IOException {
+    private Path serverOf(final Path merged, final Consumer<String> warnings) throws IOException {
         final String clusterId = settings.string(Key.SERVER_CLUSTER_ID);
         if (clusterId.isEmpty()) {
             throw new ToolException("the cluster UUID of " + from
@@ -318,6 +325,16 @@ final class Adoption {
         OwnerOnly.createFolder(merged);
         for (final String name : OF_MEMBERS) {
             copy(from.resolve(name), merged.resolve(name));
+        }
+        new LogFiles(merged).allowSalvage();
+        final LogState log = LogRecovery.run(merged, null);
+        if (log.condition() == LogState.Condition.UNUSABLE) {
+            throw new ToolException(
+                    from + " cannot be used, because " + log.cause().replace(merged.toString(), from.toString())
+                            + "; use another member's directory, or a backup");
+        }
+        if (log.condition() == LogState.Condition.INCOMPLETE) {
+            warnings.accept("the newest commands may be missing from " + from + ": " + log.cause());
         }
         FirstMember.saveState(merged, settings, UUID.fromString(clusterId), null, false);
         return merged;
@@ -337,6 +354,7 @@ final class Adoption {
         final Path first = OwnerOnly.createFolder(work.resolve("first"));
         FirstMember.saveState(first, settings.with(limitsOf(limits)), clusterId, server, isCopy);
         requireSame(first, Long.parseLong(lines.get(1)), lines.get(2));
+        ClusterIdentity.restored(clusterId).write(new LogFiles(first));
         final Secrets secrets = secrets();
         MemberFiles.write(
                 prepared,

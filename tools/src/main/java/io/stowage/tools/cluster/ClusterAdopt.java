@@ -89,7 +89,7 @@ final class ClusterAdopt implements Runnable {
                 secrets,
                 certificates,
                 Invocation.of(spec).overrides());
-        final Adoption.Adopted adopted = adoption.run();
+        final Adoption.Adopted adopted = adoption.run(Invocation.of(spec).terminal()::error);
         final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
             terminal.line(Json.line(adopted.json()));

@@ -9,6 +9,7 @@ import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.HostDirectory;
 import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.log.LogCopy;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberNames;
 import io.stowage.server.config.Key;
@@ -109,7 +110,7 @@ final class ClusterBackupCommand implements Runnable {
                 if (!isTold && copy.isComplete() && !once) {
                     isTold = true;
                     progress.clear();
-                    tell(terminal, copy.holdings());
+                    tell(terminal, new MemberHoldings(copy.contents()));
                 }
                 progress.sayIfDue(copy::words);
             }
@@ -118,7 +119,7 @@ final class ClusterBackupCommand implements Runnable {
                 throw new ToolException("the backup in " + folder + " is incomplete: it was interrupted while "
                         + copy.words() + "; run the same command again to bring it up to date");
             }
-            tell(terminal, copy.holdings());
+            tell(terminal, new MemberHoldings(copy.contents()));
         }
     }
 

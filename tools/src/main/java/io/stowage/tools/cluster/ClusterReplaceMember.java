@@ -12,8 +12,10 @@ import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.HostDirectory;
 import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.join.StagedCopy;
+import io.stowage.server.cluster.log.LogCopy;
+import io.stowage.server.cluster.log.LogCopySource;
 import io.stowage.server.cluster.members.ListedHosts;
-import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.cluster.members.MemberNames;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.Secrets;
@@ -28,7 +30,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,7 +53,7 @@ import picocli.CommandLine.Spec;
         })
 final class ClusterReplaceMember implements Runnable {
     private static final List<String> STATE = List.of(LogCopy.CLUSTER, LogCopy.ARCHIVE, "journal", "snapshots");
-    private static final String UNFINISHED = "replacement";
+
     private static final long ASK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     @Spec
@@ -105,7 +106,7 @@ final class ClusterReplaceMember implements Runnable {
                     + " is the only member, so there is none to copy from; restore a backup into " + directory);
         }
         final MemberHoldings holdings =
-                copy(directory, list, options.source(settings, others, names, others.size() > 1));
+                copy(directory, members, options.source(settings, others, names, others.size() > 1));
         final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
             terminal.line(Json.line(holdings.json()));
@@ -134,14 +135,12 @@ final class ClusterReplaceMember implements Runnable {
         return new MemberEndpoints.Member(member.id(), HostPort.bracketed(names.host(member.id())), member.port());
     }
 
-    private MemberHoldings copy(final Path directory, final ListedHosts list, final LogCopySource source) {
+    private MemberHoldings copy(final Path directory, final MemberEndpoints members, final LogCopySource source) {
         final Progress progress = new Progress(Invocation.of(spec).terminal());
-        final Path unfinished = directory.resolve(UNFINISHED);
-        // Of a replacement that was broken off: which cluster and log it was of is not known.
-        IoUtil.delete(unfinished.toFile(), true);
+        final StagedCopy staged = new StagedCopy(directory);
         final MemberHoldings holdings;
         try (Running running = Running.until(null, spec.commandLine());
-                LogCopy copy = LogCopy.start(unfinished, source)) {
+                LogCopy copy = staged.start(source)) {
             while (running.goesOn() && !copy.isComplete()) {
                 running.idle(copy.work());
                 progress.sayIfDue(copy::words);
@@ -151,39 +150,18 @@ final class ClusterReplaceMember implements Runnable {
                 throw new ToolException("nothing was written to " + directory + ": the command was interrupted while "
                         + copy.words() + "; run it again");
             }
-            holdings = copy.holdings();
+            holdings = new MemberHoldings(copy.contents());
         }
-        keep(list, unfinished);
         HostDirectory.keepMemberNumber(directory, number);
-        moveInto(directory, unfinished);
-        return holdings;
-    }
-
-    /** So that the member finds the others, and its own place, before it has the log. */
-    private static void keep(final ListedHosts list, final Path unfinished) {
-        if (list.generation() > 0) {
-            try {
-                MemberListFile.write(unfinished, list);
-            } catch (final IOException e) {
-                throw new ToolException(
-                        "the member list cannot be written to " + unfinished + ": " + e.getMessage(), e);
-            }
-        }
-    }
-
-    private static void moveInto(final Path directory, final Path unfinished) {
         try {
-            // A member starts from recordings that it knows nothing of as if it were empty, so what it knows comes
-            // last.
-            Files.move(unfinished.resolve(LogCopy.ARCHIVE), directory.resolve(LogCopy.ARCHIVE));
-            Files.move(unfinished.resolve(LogCopy.CLUSTER), directory.resolve(LogCopy.CLUSTER));
+            staged.install(members, number, holdings.copy().member(), source.names());
         } catch (final IOException e) {
             throw new ToolException(
                     "what was copied cannot be moved into " + directory + ": " + e.getMessage()
                             + "; move 'archive' and 'cluster' out of it, and run the command again",
                     e);
         }
-        IoUtil.delete(unfinished.toFile(), true);
+        return holdings;
     }
 
     private Settings settings(final Path directory) {

@@ -88,7 +88,7 @@ final class ClusterRestore implements Runnable {
                 secrets,
                 certificates,
                 Invocation.of(spec).overrides());
-        final Adoption.Adopted restored = adoption.run();
+        final Adoption.Adopted restored = adoption.run(Invocation.of(spec).terminal()::error);
         final boolean hasNewSecrets = adoption.knownSecrets() == null;
         final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {

@@ -2,6 +2,7 @@ package io.stowage.tools.cluster;
 
 import io.stowage.common.config.Settings;
 import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.log.LogCopySource;
 import io.stowage.server.cluster.members.MemberNames;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.Secrets;

@@ -3,12 +3,10 @@ package io.stowage.tools.cluster;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.cluster.MemberEndpoints;
-import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
-import java.nio.channels.DatagramChannel;
 import java.util.List;
 
 /** Addresses and ports of this machine. */
@@ -32,17 +30,6 @@ final class OwnAddress {
             }
         }
         throw new ToolException("no host name of the members can be resolved; check them, or use addresses");
-    }
-
-    /** A UDP port that nobody has at this moment. */
-    static int freePort(final String host) {
-        try (DatagramChannel channel = DatagramChannel.open()) {
-            channel.bind(new InetSocketAddress(HostPort.unbracketed(host), 0));
-            return ((InetSocketAddress) channel.getLocalAddress()).getPort();
-        } catch (final IOException | RuntimeException e) {
-            throw new ToolException(
-                    host + " is not an address of this machine (" + e.getMessage() + "); correct --host", e);
-        }
     }
 
     private static String bracketed(final InetAddress address) {

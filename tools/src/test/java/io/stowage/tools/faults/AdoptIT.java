@@ -168,7 +168,7 @@ class AdoptIT {
                         scratch.resolve(folder).resolve("member-" + member).toString()));
             }
             load(clients, random, "cluster:" + endpoints(members), false);
-            requireNoneThatIsEmpty(processes.getLast(), scratch.resolve(folder).resolve("member-" + (members - 1)));
+            wipeAndRejoin(processes.getLast(), scratch.resolve(folder).resolve("member-" + (members - 1)));
             processes.forEach(ServerProcess::terminate);
             processes.forEach(ServerProcess::awaitExit);
         } finally {
@@ -176,16 +176,16 @@ class AdoptIT {
         }
     }
 
-    /** What the cluster began with is not in its log: a member with an empty folder would go on without it. */
-    private static void requireNoneThatIsEmpty(final ServerProcess member, final Path directory) {
+    /** What the cluster began with is not in its log: an empty member must fetch the snapshot. */
+    private static void wipeAndRejoin(final ServerProcess member, final Path directory) {
         member.terminate();
         member.awaitExit();
         for (final String state : List.of("cluster", "archive", "journal", "snapshots")) {
             IoUtil.delete(directory.resolve(state).toFile(), true);
         }
         try (ServerProcess empty = run("serve", "--dir", directory.toString())) {
-            assertThat(empty.awaitExit()).isEqualTo(1);
-            assertThat(String.join("\n", empty.output())).contains("this member is empty", "replace-member");
+            empty.await("has fetched the state");
+            empty.await("loaded the snapshot");
         }
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The replicated log is cut below what snapshots cover, so that archives stay short while it grows; a member that comes back later
- * than that, or with an empty disk, is told what to do instead of asking for ever for what nobody has.
+ * than that, or with an empty disk, fetches the state instead of asking for ever for what nobody has.
  */
 @Tag("long")
 class EmptyMemberIT {
@@ -27,7 +27,7 @@ class EmptyMemberIT {
     private static final int MANY = 4_000;
     private static final int TIMES = 6;
     private static final Pattern LOG_START = Pattern.compile("the log now begins at position (\\d+)");
-    private static final String REMEDY = "stowage cluster replace-member";
+    private static final String REMEDY = "start it again, and it fetches the state";
 
     @TempDir
     private Path scratch;
@@ -75,8 +75,13 @@ class EmptyMemberIT {
                 load.during(() -> logStart(fleet.process(leader)) <= end);
 
                 requireToldWhatToDo(fleet, away, load);
+                fleet.start(away);
+                load.untilCaughtUp(away);
+                fleet.process(away).kill();
                 fleet.empty(away);
-                requireToldWhatToDo(fleet, away, load);
+                fleet.start(away);
+                load.untilCaughtUp(away);
+                fleet.process(away).kill();
 
                 fleet.empty(away);
                 final ServerProcess replacing = fleet.run(
@@ -116,7 +121,7 @@ class EmptyMemberIT {
         load.during(() -> started.isAlive() && !fleet.isCaughtUp(member));
         assertThat(started.isAlive()).as("%s", started.said()).isFalse();
         final int status = started.awaitExit();
-        assertThat(String.join("\n", started.output())).contains(REMEDY + ' ' + member);
+        assertThat(String.join("\n", started.output())).contains(REMEDY);
         assertThat(status).isEqualTo(1);
     }
 

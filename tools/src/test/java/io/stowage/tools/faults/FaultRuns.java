@@ -84,7 +84,6 @@ final class FaultRuns {
                 try (LoopFileSystem disk = LoopFileSystem.create(scratch, FILE_SYSTEM, MembersPowerLossIT.DISK_BYTES)) {
                     final MemberPowerLoss loss = new MemberPowerLoss(FULL_MEMBER, disk);
                     harm(MemberFleet.on(scratch, FULL_MEMBER, disk), loss, args);
-                    System.out.println("the member was given a state of the others " + loss.replacements() + " times");
                 }
             }
             default -> throw new IllegalArgumentException(USAGE);

@@ -108,7 +108,6 @@ class MemberFaultsIT {
                 MemberFleet members = MemberFleet.on(scratch, FULL, disk)) {
             final MemberPowerLoss loss = new MemberPowerLoss(FULL, disk);
             run(members, loss);
-            System.out.println("the member was given a state of the others " + loss.replacements() + " times");
         }
     }
 

@@ -4,6 +4,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
 import io.stowage.server.DiskFaults;
 import io.stowage.server.Host;
+import io.stowage.server.HostDirectory;
 import io.stowage.server.PeriodicTask;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.ClusterMemberContext;
@@ -87,7 +88,7 @@ public final class LogRetention implements AutoCloseable {
      * @throws ServerException if the disk stays full.
      */
     public void reclaimAtStart() {
-        if (!LogReach.isEmpty(clusterDirectory) && disk.shortfallBytes() > 0) {
+        if (HostDirectory.hasClusterState(ctx.directory()) && disk.shortfallBytes() > 0) {
             final LogPurge.Outcome outcome = purge(LogPurge.UNBOUNDED, disk.shortfallBytes(), true);
             disk.reclaim();
             // The archive deletes files in the background.
@@ -125,7 +126,7 @@ public final class LogRetention implements AutoCloseable {
         final boolean isShorter =
                 shortfall - shortfallSeen > (shortfallSeen == 0 ? 0 : ctx.log().segmentBytes() / PASSES_PER_SEGMENT);
         final boolean isRetryDue = isToBeRepeated && nowNs - triedNs >= RETRY_INTERVAL_NS;
-        if ((taken == snapshotsSeen && !isShorter && !isRetryDue) || LogReach.isEmpty(clusterDirectory)) {
+        if ((taken == snapshotsSeen && !isShorter && !isRetryDue) || !HostDirectory.hasClusterState(ctx.directory())) {
             return;
         }
         snapshotsSeen = taken;

@@ -15,7 +15,7 @@ import org.agrona.concurrent.status.CountersReader;
  * Whether a member of this machine takes part in an election, as its consensus module counts it. In a mapping of its own: that of an Aeron
  * client goes when the member ends, and whoever reads it then takes the whole process down. Belongs to one thread.
  */
-final class ElectionCounter implements AutoCloseable {
+public final class ElectionCounter implements AutoCloseable {
     private final MappedByteBuffer mapping;
     private final CountersReader counters;
 
@@ -24,11 +24,11 @@ final class ElectionCounter implements AutoCloseable {
         counters = countersOf(mapping);
     }
 
-    static MappedByteBuffer map(final String aeronDirectory) {
+    public static MappedByteBuffer map(final String aeronDirectory) {
         return IoUtil.mapExistingFile(CommonContext.newCncFile(aeronDirectory), CncFileDescriptor.CNC_FILE);
     }
 
-    static CountersReader countersOf(final MappedByteBuffer mapping) {
+    public static CountersReader countersOf(final MappedByteBuffer mapping) {
         final DirectBuffer description = CncFileDescriptor.createMetaDataBuffer(mapping);
         return new CountersReader(
                 CncFileDescriptor.createCountersMetaDataBuffer(mapping, description),

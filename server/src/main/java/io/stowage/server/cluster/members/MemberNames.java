@@ -38,7 +38,7 @@ public final class MemberNames implements NameResolverAgent {
     }
 
     /** Takes a list over if it is newer: a log that is replayed has older ones. */
-    synchronized boolean accept(final ListedHosts newer) {
+    public synchronized boolean accept(final ListedHosts newer) {
         if (newer.generation() <= list.generation()) {
             return false;
         }

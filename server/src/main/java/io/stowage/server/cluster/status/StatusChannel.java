@@ -17,8 +17,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 
 /** The Aeron stream on which members exchange reports. It shares the consensus port. Best effort: nothing waits for a peer. Single-threaded. */
-final class StatusChannel implements AutoCloseable {
-    static final int STREAM_ID = 5_790;
+public final class StatusChannel implements AutoCloseable {
+    public static final int STREAM_ID = 5_790;
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(5);
     private static final ErrorHandler SILENT = error -> {};
 

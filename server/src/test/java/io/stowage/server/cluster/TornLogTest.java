@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A member that died starts, whatever the last entry of its log looks like: from a copy of its folder, taken while it ran. */
 @Timeout(600)
-class ArchiveEndsTest {
+class TornLogTest {
     private static final int PAGE = 4096;
     private static final int FRAME_ALIGNMENT = 32;
     /** The log is the first recording of a member, and its first file holds some 2,000 commands here. */
@@ -82,20 +81,12 @@ class ArchiveEndsTest {
                 client.send(client.frames.registerNode("10.0.0.1", "n1"));
                 client.await(RegisterNodeReplyDecoder.TEMPLATE_ID);
                 if (isWanted.test(Entry.lastOf(Files.readAllBytes(log)))) {
-                    copy(cluster.directoryOf(0), directory.resolve("died"));
+                    MemberDirectories.copy(cluster.directoryOf(0), directory.resolve("died"));
                     return cluster.member(0).commands();
                 }
             }
         }
         throw new AssertionError("no entry of that kind in " + TRIES + " commands");
-    }
-
-    private static void copy(final Path from, final Path to) throws IOException {
-        try (Stream<Path> below = Files.walk(from)) {
-            for (final Path each : below.toList()) {
-                Files.copy(each, to.resolve(from.relativize(each).toString()));
-            }
-        }
     }
 
     private record Died(Path folder, long commands) {}

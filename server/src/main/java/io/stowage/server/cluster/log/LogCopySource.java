@@ -1,4 +1,4 @@
-package io.stowage.tools.cluster;
+package io.stowage.server.cluster.log;
 
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.MemberNames;
@@ -16,7 +16,7 @@ import java.util.List;
  * @param segmentBytes length of the files in which the log is kept, at least a term of it.
  * @param timeoutNs    without any progress, nanoseconds.
  */
-record LogCopySource(
+public record LogCopySource(
         List<MemberEndpoints.Member> members,
         MemberNames names,
         boolean ofTheLeader,
@@ -25,7 +25,7 @@ record LogCopySource(
         int segmentBytes,
         long timeoutNs) {
     /** Keeps what is given. */
-    LogCopySource {
+    public LogCopySource {
         members = List.copyOf(members);
     }
 }

@@ -1,4 +1,4 @@
-package io.stowage.tools.cluster;
+package io.stowage.server.cluster.log;
 
 import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.ClusterMember;

@@ -1,4 +1,4 @@
-package io.stowage.tools.cluster;
+package io.stowage.server.cluster.log;
 
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
@@ -13,19 +13,20 @@ import io.stowage.client.ClusterCredentials;
 import io.stowage.client.OwnDriver;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.DriverTime;
-import io.stowage.common.text.Text;
-import io.stowage.common.text.ToolException;
+import io.stowage.codecs.wire.HostPort;
 import io.stowage.server.DriverClock;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.OwnerOnly;
 import io.stowage.server.ResourceStack;
+import io.stowage.server.ServerException;
 import io.stowage.server.cluster.MemberEndpoints;
-import io.stowage.server.cluster.log.ArchiveEnds;
-import io.stowage.server.cluster.log.RecordedLog;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.DatagramChannel;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.agrona.ErrorHandler;
@@ -44,14 +45,14 @@ import org.jspecify.annotations.Nullable;
  * as a member has them, so that a member can start with both. A folder that has a copy already is brought up to date. Everything
  * happens in {@link #work()}, on the caller's thread, but for the driver and the archive.
  */
-final class LogCopy implements AutoCloseable {
+public final class LogCopy implements AutoCloseable {
     /** Folder of what Aeron's consensus module remembers. */
-    static final String CLUSTER = "cluster";
+    public static final String CLUSTER = "cluster";
 
     /** Folder of the recordings. */
-    static final String ARCHIVE = "archive";
+    public static final String ARCHIVE = "archive";
 
-    static final String LOCK = "copy.lock";
+    public static final String LOCK = "copy.lock";
     private static final String MARK_DIRECTORY = "marks";
     private static final int TERM_LENGTH = 1 << 20;
     private static final long COOL_DOWN_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -74,6 +75,17 @@ final class LogCopy implements AutoCloseable {
     private long progressNs = System.nanoTime();
     private long lookedNs = progressNs;
 
+    /**
+     * What a copy holds. Positions are those of the replicated log.
+     *
+     * @param member           the member that it was copied from.
+     * @param snapshotPosition of the newest snapshot, or {@link #NO_SNAPSHOT}.
+     * @param bytes            the size of log and snapshots.
+     */
+    public record Contents(int member, long logStart, long logPosition, long snapshotPosition, long bytes) {
+        public static final long NO_SNAPSHOT = -1;
+    }
+
     private LogCopy(final Path to, final LogCopySource source) {
         this.to = to;
         this.source = source;
@@ -81,7 +93,7 @@ final class LogCopy implements AutoCloseable {
             lock();
             aeronDirectory = opened.keep(OwnDriver.launch(this::adjust)).aeronDirectoryName();
             // Where a copy before this one did not end in order.
-            ArchiveEnds.mend(to.resolve(ARCHIVE).toFile());
+            stopOpenRecordings();
             opened.keep(Archive.launch(archiveContext()));
             backup = opened.keep(ClusterBackup.launch(backupContext()));
         } catch (final RuntimeException | Error e) {
@@ -90,18 +102,18 @@ final class LogCopy implements AutoCloseable {
         }
     }
 
-    /** Starts to copy. Throws {@link ToolException} where the folder cannot be written, or another copy is made there. */
-    static LogCopy start(final Path to, final LogCopySource source) {
+    /** Starts to copy. Throws {@link ServerException} where the folder cannot be written, or another copy is made there. */
+    public static LogCopy start(final Path to, final LogCopySource source) {
         try {
             OwnerOnly.createFolder(to);
         } catch (final IOException e) {
-            throw new ToolException(to + " cannot be written: " + e.getMessage(), e);
+            throw new ServerException(to + " cannot be written: " + e.getMessage(), e);
         }
         return new LogCopy(to, source);
     }
 
-    /** One step. Throws {@link ToolException} where it cannot go on. */
-    int work() {
+    /** One step. Throws {@link ServerException} where it cannot go on. */
+    public int work() {
         final int workCount = backup.conductorAgentInvoker().invoke();
         if (target == UNKNOWN && isFollowing()) {
             target = askForTarget();
@@ -111,24 +123,25 @@ final class LogCopy implements AutoCloseable {
     }
 
     /** Whether all is there that the member had recorded when the copy of its log began. */
-    boolean isComplete() {
+    public boolean isComplete() {
         return target != UNKNOWN && position() >= target;
     }
 
     /** Where it stands, for people. */
-    String words() {
+    public String words() {
         return switch (state()) {
             case SNAPSHOT_RETRIEVE -> "copying the newest snapshot from member " + events.sourceMember();
             case LIVE_LOG_RECORD, LIVE_LOG_REPLAY, UPDATE_RECORDING_LOG ->
                 "opening the log of member " + events.sourceMember();
             case BACKING_UP ->
-                "copying the log of member " + events.sourceMember() + ", at position " + Text.count(position());
+                "copying the log of member " + events.sourceMember() + ", at position "
+                        + String.format(Locale.ROOT, "%,d", position());
             case BACKUP_QUERY, RESET_BACKUP, CLOSED -> "looking for a member that answers";
         };
     }
 
     /** What is there now. */
-    MemberHoldings holdings() {
+    public Contents contents() {
         try (AeronArchive archive = AeronArchive.connect(RecordedLog.localContext(aeronDirectory));
                 RecordingLog recordings = new RecordingLog(to.resolve(CLUSTER).toFile(), false)) {
             final RecordedLog log = RecordedLog.in(archive);
@@ -139,11 +152,11 @@ final class LogCopy implements AutoCloseable {
                     bytes += archive.getStopPosition(entry.recordingId) - archive.getStartPosition(entry.recordingId);
                 }
             }
-            return new MemberHoldings(
+            return new Contents(
                     events.sourceMember(),
                     log.start(),
                     log.end(),
-                    snapshot == null ? MemberHoldings.NO_SNAPSHOT : snapshot.logPosition,
+                    snapshot == null ? Contents.NO_SNAPSHOT : snapshot.logPosition,
                     bytes);
         }
     }
@@ -152,7 +165,7 @@ final class LogCopy implements AutoCloseable {
     public void close() {
         final Throwable failed = opened.closeAll(null);
         if (failed != null) {
-            throw new ToolException("the copy in " + to + " did not end cleanly: " + failed.getMessage(), failed);
+            throw new ServerException("the copy in " + to + " did not end cleanly: " + failed.getMessage(), failed);
         }
     }
 
@@ -191,8 +204,8 @@ final class LogCopy implements AutoCloseable {
             throw failed("the copy ended");
         }
         if (events.isRefused()) {
-            throw new ToolException("the members refused the copy: " + events.lastFailure()
-                    + "; pass this cluster's secrets file with --secrets");
+            throw new ServerException("the members refused the copy: " + events.lastFailure()
+                    + "; it needs this cluster's operator secret, in the data directory or passed with --secrets");
         }
         final long nowNs = System.nanoTime();
         if (nowNs - lookedNs < LOOK_INTERVAL_NS) {
@@ -208,8 +221,8 @@ final class LogCopy implements AutoCloseable {
         }
     }
 
-    private ToolException failed(final String what) {
-        return new ToolException(
+    private ServerException failed(final String what) {
+        return new ServerException(
                 what + " while " + words() + " ("
                         + (events.lastFailure().isEmpty()
                                 ? "no member answers: a leader and a majority must run, and reach " + source.host()
@@ -217,16 +230,35 @@ final class LogCopy implements AutoCloseable {
                         + "); a backup that is older than the cluster's retained log cannot be updated: use an empty directory");
     }
 
+    private void stopOpenRecordings() {
+        try {
+            new ArchiveCatalog(to.resolve(ARCHIVE)).stopOpenRecordings();
+        } catch (final IOException e) {
+            throw new ServerException(to + " cannot be written: " + e.getMessage(), e);
+        }
+    }
+
+    /** A UDP port that is not in use at this moment. */
+    private static int freePort(final String host) {
+        try (DatagramChannel channel = DatagramChannel.open()) {
+            channel.bind(new InetSocketAddress(HostPort.unbracketed(host), 0));
+            return ((InetSocketAddress) channel.getLocalAddress()).getPort();
+        } catch (final IOException | RuntimeException e) {
+            throw new ServerException(
+                    host + " is not an address of this machine (" + e.getMessage() + "); correct --host", e);
+        }
+    }
+
     private void lock() {
         try {
             final FileChannel channel = opened.keep(
                     FileChannel.open(to.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
             if (channel.tryLock() == null) {
-                throw new ToolException(
+                throw new ServerException(
                         "another backup is running in " + to + "; stop it, or choose another directory");
             }
         } catch (final IOException e) {
-            throw new ToolException(to + " cannot be written: " + e.getMessage(), e);
+            throw new ServerException(to + " cannot be written: " + e.getMessage(), e);
         }
     }
 
@@ -258,7 +290,7 @@ final class LogCopy implements AutoCloseable {
                 // A member that begins with it counts for the majority, whatever happens to the power.
                 .fileSyncLevel(1)
                 .catalogFileSyncLevel(1)
-                .recordChecksum(ArchiveEnds.CHECKSUM)
+                .recordChecksum(Recording.CHECKSUM)
                 .errorHandler(silent);
     }
 
@@ -271,7 +303,7 @@ final class LogCopy implements AutoCloseable {
                 .clusterConsensusEndpoints(source.members().stream()
                         .map(MemberEndpoints.Member::consensus)
                         .collect(Collectors.joining(",")))
-                .consensusChannel("aeron:udp?endpoint=" + source.host() + ':' + OwnAddress.freePort(source.host()))
+                .consensusChannel("aeron:udp?endpoint=" + source.host() + ':' + freePort(source.host()))
                 .catchupEndpoint(source.host() + ":0")
                 .clusterArchiveContext(new AeronArchive.Context()
                         .controlRequestChannel("aeron:udp")

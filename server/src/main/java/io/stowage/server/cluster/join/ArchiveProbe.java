@@ -1,0 +1,62 @@
+package io.stowage.server.cluster.join;
+
+import io.stowage.server.PeriodicTask;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.log.RecordedLog;
+import io.stowage.server.cluster.session.MemberCredentials;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import org.agrona.ErrorHandler;
+
+/**
+ * Asks the other members' archives which part of the log they keep, while this member has no leader. It has its own thread, because
+ * an archive that does not reply costs seconds.
+ */
+final class ArchiveProbe implements AutoCloseable {
+    private static final long INTERVAL_MS = 2_000;
+    private static final long REPLY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long CLOSE_TIMEOUT_MS = 20_000;
+
+    private final ClusterMemberContext ctx;
+    private final IntPredicate isWanted;
+    private final Map<Integer, RecordedLog> logs = new ConcurrentHashMap<>();
+    private final PeriodicTask task;
+
+    ArchiveProbe(final ClusterMemberContext ctx, final IntPredicate isWanted, final ErrorHandler errors) {
+        this.ctx = ctx;
+        this.isWanted = isWanted;
+        task = new PeriodicTask("stowage-archive-probe", INTERVAL_MS, this::ask, errors);
+    }
+
+    void start() {
+        task.start();
+    }
+
+    /** The last replies, by member. */
+    Map<Integer, RecordedLog> logs() {
+        return Map.copyOf(logs);
+    }
+
+    private void ask() {
+        for (final MemberEndpoints.Member member :
+                ctx.members().without(ctx.memberId()).members()) {
+            final RecordedLog log = task.isEnded() || !isWanted.test(member.id())
+                    ? null
+                    : RecordedLog.ask(
+                            ctx.media().aeronDirectoryName(),
+                            member.archive(),
+                            ctx.members().member(ctx.memberId()).host(),
+                            REPLY_TIMEOUT_NS,
+                            new MemberCredentials(ctx.clusterId(), ctx.memberId(), ctx.sessions()));
+            logs.compute(member.id(), (id, old) -> log);
+        }
+    }
+
+    @Override
+    public void close() {
+        task.close(CLOSE_TIMEOUT_MS);
+    }
+}

@@ -1,0 +1,64 @@
+package io.stowage.server.cluster.join;
+
+import io.stowage.codecs.wire.TextReader;
+import io.stowage.server.DurableFiles;
+import io.stowage.server.ServerException;
+import io.stowage.server.cluster.log.LogFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+
+/**
+ * Tells the history of one cluster from that of another, even if both have the same UUID. It is stored in {@code cluster/identity}.
+ *
+ * @param restore a random number from the last restore or {@code adopt}; 0 if there was none.
+ * @param origin  the checksum of the log's first entry, which differs each time that empty members form a cluster; 0 if not known.
+ */
+public record ClusterIdentity(UUID cluster, int restore, int origin) {
+    private static final String FILE = "identity";
+    private static final Pattern FORMAT = Pattern.compile("restore (\\p{XDigit}{8})\\s+origin (\\p{XDigit}{8})");
+
+    /** A new identity, for members that continue with a copy of a cluster's state. */
+    public static ClusterIdentity restored(final UUID cluster) {
+        return new ClusterIdentity(cluster, new SecureRandom().nextInt() | 1, 0);
+    }
+
+    static ClusterIdentity read(final LogFiles files, final UUID cluster) throws IOException {
+        final Path file = files.cluster().resolve(FILE);
+        if (!Files.exists(file)) {
+            return new ClusterIdentity(cluster, 0, 0);
+        }
+        final Matcher found = FORMAT.matcher(TextReader.read(file).strip());
+        if (!found.matches()) {
+            throw new ServerException(file + " is damaged; copy that file from another member");
+        }
+        return new ClusterIdentity(
+                cluster, HexFormat.fromHexDigits(found.group(1)), HexFormat.fromHexDigits(found.group(2)));
+    }
+
+    public void write(final LogFiles files) throws IOException {
+        DurableFiles.replace(files.cluster().resolve(FILE), "restore %08x\norigin %08x\n".formatted(restore, origin));
+    }
+
+    boolean matches(final ClusterIdentity other) {
+        return cluster.equals(other.cluster) && tagsMatch(tag(), other.tag());
+    }
+
+    /** The identity in the 64 bits that a frame has to spare. Never 0, which is what earlier releases send. */
+    long tag() {
+        final CRC32C hash = new CRC32C();
+        hash.update((cluster + "/" + restore).getBytes(StandardCharsets.US_ASCII));
+        return Math.max(1, hash.getValue()) << Integer.SIZE | Integer.toUnsignedLong(origin);
+    }
+
+    static boolean tagsMatch(final long one, final long other) {
+        return one == other || (one >>> Integer.SIZE == other >>> Integer.SIZE && ((int) one == 0 || (int) other == 0));
+    }
+}

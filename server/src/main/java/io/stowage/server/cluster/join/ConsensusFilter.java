@@ -1,0 +1,139 @@
+package io.stowage.server.cluster.join;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.codecs.BackupQueryDecoder;
+import io.aeron.cluster.codecs.ChallengeResponseDecoder;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.DatagramFilter;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.members.ListedHosts;
+import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.status.StatusChannel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Guards a member's consensus port: it drops the datagrams of other clusters, and answers queries for the member's state.
+ *
+ * <p>Each datagram carries the sender's {@link ClusterIdentity#tag} in the reserved value of its first frame, which Aeron Cluster does
+ * not use. This protects against mistakes, not against attackers.
+ */
+final class ConsensusFilter implements DatagramFilter {
+    /** For how long a process counts as alive after its last query. */
+    static final long TWIN_SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private static final int STREAM = ConsensusModule.Configuration.consensusStreamId();
+    private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
+
+    private final MemberEndpoints members;
+    private final int port;
+    private final OwnState own;
+    private final MemberNames names;
+    private final UnsafeBuffer outgoing = new UnsafeBuffer();
+
+    /** For each member, the process that has been heard without interruption for the longest time. */
+    private final Map<Integer, Sender> senders = new HashMap<>();
+
+    private volatile boolean requiresTag;
+
+    private record Sender(InetAddress address, long heardAtNs) {}
+
+    ConsensusFilter(final MemberEndpoints members, final OwnState own, final MemberNames names) {
+        this.members = members;
+        this.port = members.member(own.get().member()).consensusPort();
+        this.own = own;
+        this.names = names;
+    }
+
+    /** From feature level 5 on, no true member runs a release that sends no tag. */
+    void onFeatureLevel(final int level) {
+        requiresTag = level >= RulesLevel.V0_5;
+    }
+
+    @Override
+    public void onSend(final ByteBuffer datagram) {
+        if (datagram.remaining() < HEADER) {
+            return;
+        }
+        outgoing.wrap(datagram, datagram.position(), HEADER);
+        if (FrameDescriptor.frameType(outgoing, 0) == HeaderFlyweight.HDR_TYPE_DATA
+                && isBetweenMembers(
+                        outgoing.getInt(DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN))) {
+            outgoing.putLong(DataHeaderFlyweight.RESERVED_VALUE_OFFSET, own.tag(), ByteOrder.LITTLE_ENDIAN);
+        }
+    }
+
+    private static boolean isBetweenMembers(final int stream) {
+        return stream == STREAM || stream == StatusChannel.STREAM_ID;
+    }
+
+    @Override
+    public boolean accepts(final int localPort, final UnsafeBuffer datagram, final int length) {
+        if (localPort != port || length < HEADER) {
+            return true;
+        }
+        final long tag = datagram.getLong(DataHeaderFlyweight.RESERVED_VALUE_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        return tag == 0
+                ? !requiresTag || !isConsensusMessage(datagram, length)
+                : ClusterIdentity.tagsMatch(tag, own.tag());
+    }
+
+    /** Backups use the same stream. They send no tag, and authenticate with a secret. */
+    private static boolean isConsensusMessage(final UnsafeBuffer datagram, final int length) {
+        if (length < HEADER + MessageHeaderDecoder.ENCODED_LENGTH
+                || datagram.getInt(DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN) != STREAM) {
+            return false;
+        }
+        final int template =
+                datagram.getShort(HEADER + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
+        return template != BackupQueryDecoder.TEMPLATE_ID && template != ChallengeResponseDecoder.TEMPLATE_ID;
+    }
+
+    @Override
+    public @Nullable ByteBuffer reply(
+            final int localPort, final UnsafeBuffer datagram, final int length, final InetSocketAddress source) {
+        if (localPort != port || length > PeerMessage.MAX_LENGTH) {
+            return null;
+        }
+        final byte[] bytes = new byte[length];
+        datagram.getBytes(0, bytes);
+        final PeerMessage query = PeerMessage.decode(bytes, length);
+        if (query == null || query.isReply()) {
+            return null;
+        }
+        final PeerState state = own.get();
+        final boolean isPeer = state.isOfSameCluster(query.state())
+                && members.indexOf(query.state().member()) >= 0;
+        return new PeerMessage(
+                        true,
+                        query.token(),
+                        state,
+                        isPeer ? names.list() : ListedHosts.NONE,
+                        isPeer ? twinOf(query.state(), source.getAddress()) : "")
+                .encode();
+    }
+
+    /** Two processes at one address cannot bind the same ports, so the address identifies the process. */
+    private String twinOf(final PeerState asking, final InetAddress address) {
+        final long nowNs = System.nanoTime();
+        final Sender known = senders.get(asking.member());
+        if (known != null && !known.address().equals(address) && nowNs - known.heardAtNs() < TWIN_SILENCE_NS) {
+            return known.address().getHostAddress();
+        }
+        if (asking.activity() != PeerState.Activity.WAITING) {
+            senders.put(asking.member(), new Sender(address, nowNs));
+        }
+        return "";
+    }
+}

@@ -1,0 +1,209 @@
+package io.stowage.server.cluster.join;
+
+import io.aeron.Aeron;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.client.ClusterEvent;
+import io.stowage.server.DatagramFilter;
+import io.stowage.server.PeriodicTask;
+import io.stowage.server.ResourceStack;
+import io.stowage.server.ServerException;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.log.LogFiles;
+import io.stowage.server.cluster.log.LogRecovery;
+import io.stowage.server.cluster.log.LogState;
+import io.stowage.server.cluster.log.LogState.Condition;
+import io.stowage.server.cluster.members.MemberNames;
+import java.io.IOException;
+import java.net.BindException;
+import java.util.Objects;
+import java.util.function.LongConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+import org.agrona.LangUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts a member's consensus module once the member may vote: immediately if its log is intact, and otherwise on a separate thread,
+ * after it has asked the other members.
+ */
+public final class JoinGate implements AutoCloseable {
+
+    private static final long CLOSE_TIMEOUT_MS = 60_000;
+
+    /** Aeron reports a truncation only in this text. */
+    private static final Pattern TRUNCATION =
+            Pattern.compile("Truncating Cluster Log.* this\\.commitPosition=(\\d+).* newPosition=(\\d+)");
+
+    private final ClusterMemberContext ctx;
+    private final MemberNames names;
+    private final Participant member;
+    private final ErrorHandler errors;
+    private final LogFiles files;
+    private final OwnState own;
+    private final ConsensusFilter filter;
+    private final ResourceStack opened = new ResourceStack();
+    private final PeriodicTask task = new PeriodicTask("stowage-join", 0, this::awaitPermission, this::onError);
+    private final long startNs = System.nanoTime();
+    private volatile @Nullable MembershipWatch watch;
+    private volatile @Nullable PendingJoin pending;
+    private @Nullable Aeron port;
+
+    /** Recovers the log. This must happen before the media driver starts and deletes the counters of the last run. */
+    public JoinGate(
+            final ClusterMemberContext ctx,
+            final MemberNames names,
+            final Participant member,
+            final ErrorHandler errors) {
+        this.ctx = ctx;
+        this.names = names;
+        this.member = member;
+        this.errors = errors;
+        files = new LogFiles(ctx.directory());
+        final LogState log = LogRecovery.run(ctx.directory(), ctx.media().aeronDirectoryName());
+        if (log.condition() == Condition.UNUSABLE && ctx.members().size() <= 2) {
+            throw new ServerException("this member cannot start, because " + log.cause()
+                    + "; run 'stowage cluster restore' on a backup or a data directory");
+        }
+        try {
+            final ClusterIdentity identity = log.condition() == Condition.EMPTY
+                    ? new ClusterIdentity(ctx.clusterId(), 0, 0)
+                    : ClusterIdentity.read(files, ctx.clusterId());
+            own = new OwnState(ctx.memberId(), identity, log, files.votedTerm().orElse(LogState.NO_TERM));
+        } catch (final IOException e) {
+            throw failure(e);
+        }
+        filter = new ConsensusFilter(ctx.members(), own, names);
+        filter.onFeatureLevel(member.featureLevel());
+    }
+
+    /** To be installed in the member's media driver. */
+    public DatagramFilter filter() {
+        return filter;
+    }
+
+    /** Starts the member, or begins to wait. The media driver must be running. */
+    public void open() {
+        try {
+            if (own.log().condition() != Condition.INTACT) {
+                port = opened.keep(PendingJoin.bindPort(ctx, this::onError));
+            }
+            final PeerProbe probe = opened.keep(new PeerProbe(
+                    ctx.members(), ctx.memberId(), names, ctx.elections().queryTimeoutNs()));
+            final MembershipWatch started =
+                    opened.keep(new MembershipWatch(ctx, own, filter, member, probe, errors).start());
+            watch = started;
+            if (own.log().condition() == Condition.INTACT) {
+                startMember();
+                return;
+            }
+            pending = new PendingJoin(ctx, own, names, probe, started);
+        } catch (final IOException e) {
+            throw failure(e);
+        }
+        if (ctx.members().size() == 1) {
+            awaitPermission();
+        } else {
+            task.start();
+        }
+    }
+
+    /** What the member waits for before it may vote; empty once it has started. */
+    public String awaited() {
+        final PendingJoin current = pending;
+        return current == null ? "" : current.awaited();
+    }
+
+    /**
+     * A callback for each duty cycle of a consensus module. It also shortens the module's wait for all members, by the time already
+     * spent here and for members that are known not to vote.
+     */
+    public LongConsumer observer(final ConsensusModule.Context module) {
+        final MembershipWatch current = Objects.requireNonNull(watch);
+        final long shortestNs = ctx.elections().electionTimeoutNs();
+        final long remainingNs =
+                Math.max(2 * shortestNs, ctx.elections().startupCanvassTimeoutNs() - (System.nanoTime() - startNs));
+        return time -> {
+            own.observe(module);
+            module.startupCanvassTimeoutNs(current.hasAllVoters() ? shortestNs : remainingNs);
+        };
+    }
+
+    /** The consensus module has been closed. */
+    public void onLeft() {
+        own.markStarting();
+    }
+
+    /**
+     * Takes the consensus module's errors. If a majority lost entries and elected a leader without this member, Aeron truncates this
+     * member's log, but keeps the state, snapshots and terms that were built on the removed entries.
+     */
+    public void onConsensusError(final Throwable error) {
+        errors.onError(error);
+        final Matcher truncation = TRUNCATION.matcher(String.valueOf(error.getMessage()));
+        if (!(error instanceof ClusterEvent) || !truncation.find()) {
+            return;
+        }
+        final long end = Long.parseLong(truncation.group(2));
+        try (RecordingLog terms = new RecordingLog(files.cluster().toFile(), false)) {
+            final RecordingLog.Entry last = terms.findLastTerm();
+            if (end < Long.parseLong(truncation.group(1)) || (last != null && end < last.termBaseLogPosition)) {
+                member.fail(abandonLog(
+                        files, "it has entries beyond position " + end + " that the majority does not have"));
+            }
+        } catch (final IOException e) {
+            member.fail(failure(e));
+        }
+    }
+
+    /** Makes the next start fetch the state, and returns the failure with which to stop. */
+    static ServerException abandonLog(final LogFiles files, final String cause) throws IOException {
+        files.markUnusable(cause);
+        return new ServerException("this member cannot catch up, because " + cause
+                + "; start it again, and it fetches the state from the leader");
+    }
+
+    private void awaitPermission() {
+        try {
+            if (Objects.requireNonNull(pending).await(task)) {
+                startMember();
+                pending = null;
+                CloseHelper.close(port);
+            }
+            task.end();
+        } catch (final IOException e) {
+            throw failure(e);
+        }
+    }
+
+    private void startMember() throws IOException {
+        files.beginRun(ctx.syncLevel());
+        own.markStarting();
+        member.start(opened);
+    }
+
+    private ServerException failure(final IOException e) {
+        final String advice = e instanceof BindException
+                ? names.host(ctx.memberId())
+                        + " must be an address of this machine; correct DNS, /etc/hosts or cluster.members"
+                : "check the disk of " + ctx.directory();
+        return new ServerException(
+                "member " + ctx.memberId() + " cannot join the cluster (" + e.getMessage() + "): " + advice, e);
+    }
+
+    private void onError(final Throwable error) {
+        task.end();
+        member.fail(error);
+    }
+
+    @Override
+    public void close() {
+        task.close(CLOSE_TIMEOUT_MS);
+        final Throwable failed = opened.closeAll(null);
+        if (failed != null) {
+            LangUtil.rethrowUnchecked(failed);
+        }
+    }
+}

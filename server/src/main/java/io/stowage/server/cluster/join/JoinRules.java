@@ -1,0 +1,147 @@
+package io.stowage.server.cluster.join;
+
+import io.stowage.server.cluster.join.PeerState.Activity;
+import io.stowage.server.cluster.log.LogState;
+import io.stowage.server.cluster.log.LogState.Condition;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The rules by which a member joins its cluster, given what the others report at one moment.
+ *
+ * @param size      the number of members, including this one.
+ * @param peers     the members that reply now, of any cluster.
+ * @param lastKnown the last reply of each member, however old.
+ * @param earlier   the members of releases up to 0.4, of which only the archive replies, and whether each has a log.
+ */
+record JoinRules(
+        int size, PeerState own, List<PeerState> peers, List<PeerState> lastKnown, Map<Integer, Boolean> earlier) {
+    sealed interface Decision {}
+
+    /** The member may not vote yet. */
+    record Wait(String awaited) implements Decision {}
+
+    /** The member starts with the log that it has. */
+    record Join(ClusterIdentity identity, boolean mayLoseEntries) implements Decision {}
+
+    /**
+     * The member copies the state from the leader.
+     *
+     * @param sources the leader, or the members of earlier releases if it is one of them.
+     */
+    record Fetch(ClusterIdentity identity, long term, Set<Integer> sources) implements Decision {}
+
+    /**
+     * Decides for a member whose log is not intact.
+     *
+     * @param hasWaitedForAll whether the time for all members to start has passed.
+     */
+    Decision decide(final boolean hasWaitedForAll) {
+        final Optional<Fetch> leader = confirmedLeader();
+        if (leader.isPresent()) {
+            return leader.get();
+        }
+        final boolean isLastCall = hasWaitedForAll || 1 + peers.size() + earlier.size() == size;
+        if (!own.hasHistory()
+                && !earlier.containsValue(true)
+                && lastKnown.stream().filter(own::isOfSameCluster).noneMatch(PeerState::hasHistory)) {
+            return isLastCall && cluster().count() + earlier.size() >= majority()
+                    ? new Join(own.identity(), false)
+                    : new Wait("the other members, to learn whether the cluster has a log");
+        }
+        // Each of two members has every acknowledged entry, and neither can lead alone.
+        final Optional<PeerState> intact =
+                cluster().filter(peer -> peer.condition() == Condition.INTACT).findFirst();
+        if (size == 2 && own.condition() != Condition.UNUSABLE && (intact.isPresent() || !earlier.isEmpty())) {
+            return new Join(intact.orElse(own).identity(), false);
+        }
+        final long affected =
+                cluster().filter(peer -> peer.condition() != Condition.INTACT).count();
+        if (size - affected >= majority()) {
+            return new Wait("a leader that " + majority() + " other members confirm, to fetch the state from it");
+        }
+        if (!own.hasUsableLog() || cluster().filter(PeerState::hasUsableLog).count() + earlier.size() < majority()) {
+            return new Wait("a leader to fetch the state from; if fewer than " + majority()
+                    + " members still have a log, run 'stowage cluster restore'");
+        }
+        // Better logs enter the election first, and vote down the others.
+        final boolean isNext = cluster().noneMatch(peer -> peer.hasBetterLogThan(own) && !peer.isVoting());
+        return isLastCall && isNext
+                ? new Join(own.identity(), true)
+                : new Wait("the other members, so that the most complete log wins");
+    }
+
+    /** A leader with a majority that does not include this member. It has every acknowledged entry. */
+    Optional<Fetch> confirmedLeader() {
+        final Set<Integer> unreported = earlier.entrySet().stream()
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        final List<PeerState> led = peers.stream()
+                .filter(own::isOfSameCluster)
+                .filter(PeerState::hasLeader)
+                .toList();
+        for (final PeerState peer : led) {
+            final List<PeerState> group = led.stream()
+                    .filter(other -> other.term() == peer.term() && other.isOfSameCluster(peer))
+                    .toList();
+            final Set<Integer> sources = group.stream()
+                    .filter(other -> other.activity() == Activity.LEADING)
+                    .map(other -> Set.of(other.member()))
+                    .findFirst()
+                    .orElse(unreported);
+            if (!sources.isEmpty() && group.size() + unreported.size() >= majority()) {
+                return Optional.of(new Fetch(peer.identity(), peer.term(), sources));
+            }
+        }
+        // These cannot confirm a leader, but one without a majority steps down, and only a leader serves the copy.
+        return unreported.size() >= majority()
+                ? Optional.of(new Fetch(own.identity(), LogState.NO_TERM, unreported))
+                : Optional.empty();
+    }
+
+    /** The highest term of any known candidate. The member may have voted in it before it lost its directory. */
+    long highestTerm(final ClusterIdentity identity) {
+        return lastKnown.stream()
+                .filter(peer -> peer.identity().matches(identity))
+                .mapToLong(PeerState::votedTerm)
+                .reduce(own.votedTerm(), Math::max);
+    }
+
+    /** The identity that a majority shares and this member does not. */
+    Optional<ClusterIdentity> foreignMajority() {
+        final List<PeerState> foreign =
+                peers.stream().filter(peer -> !own.isOfSameCluster(peer)).toList();
+        return foreign.stream()
+                .filter(peer -> foreign.stream()
+                                .filter(other -> other.identity().matches(peer.identity()))
+                                .count()
+                        >= majority())
+                .map(PeerState::identity)
+                .findFirst();
+    }
+
+    /** Whether the first election need not wait any longer, because all members that do not vote yet depend on its result. */
+    boolean hasAllVoters() {
+        final Predicate<PeerState> isVoter = peer -> peer.condition() == Condition.INTACT && peer.isVoting();
+        return 1 + peers.size() == size
+                && cluster().filter(isVoter).count() >= majority()
+                && cluster()
+                        .allMatch(peer ->
+                                isVoter.test(peer) || (own.hasHistory() && peer.condition() != Condition.INTACT));
+    }
+
+    /** This member and the members of its cluster that reply. */
+    private Stream<PeerState> cluster() {
+        return Stream.concat(Stream.of(own), peers.stream().filter(own::isOfSameCluster));
+    }
+
+    private int majority() {
+        return size / 2 + 1;
+    }
+}

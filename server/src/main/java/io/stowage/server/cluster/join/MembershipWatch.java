@@ -1,0 +1,243 @@
+package io.stowage.server.cluster.join;
+
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.exceptions.AeronException;
+import io.stowage.server.PeriodicTask;
+import io.stowage.server.ServerException;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.log.LogFiles;
+import io.stowage.server.cluster.log.LogState.Condition;
+import io.stowage.server.cluster.log.RecordedLog;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.agrona.ErrorHandler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps asking the other members for their state, and stops this member if it belongs to another cluster, has a twin, or cannot catch
+ * up with its log. A member that leads or follows is never stopped.
+ */
+final class MembershipWatch implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(MembershipWatch.class);
+    private static final long INTERVAL_MS = 100;
+    private static final long SETTLED_PAUSE_MS = 400;
+    private static final long CLOSE_TIMEOUT_MS = 5_000;
+
+    /** How long a member may be without a leader before it suspects its log. */
+    private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private final ClusterMemberContext ctx;
+    private final LogFiles files;
+    private final OwnState own;
+    private final ConsensusFilter filter;
+    private final Participant member;
+    private final PeerProbe probe;
+    private final ArchiveProbe archives;
+    private final PeriodicTask task = new PeriodicTask("stowage-membership", INTERVAL_MS, this::check, this::onError);
+    private final Set<Integer> reportedForeign = new HashSet<>();
+    private volatile boolean hasAllVoters;
+    private volatile long hadLeaderAtNs = System.nanoTime();
+    private long hadNoTwinAtNs = System.nanoTime();
+    private long checkedLogAtNs = System.nanoTime();
+    private boolean hasReadOrigin;
+    private boolean hasReportedGap;
+
+    MembershipWatch(
+            final ClusterMemberContext ctx,
+            final OwnState own,
+            final ConsensusFilter filter,
+            final Participant member,
+            final PeerProbe probe,
+            final ErrorHandler errors) {
+        this.ctx = ctx;
+        this.files = new LogFiles(ctx.directory());
+        this.own = own;
+        this.filter = filter;
+        this.member = member;
+        this.probe = probe;
+        archives = new ArchiveProbe(ctx, this::needsArchiveOf, errors);
+    }
+
+    MembershipWatch start() {
+        archives.start();
+        task.start();
+        task.wake();
+        return this;
+    }
+
+    /** The rules with what is known now. Any thread. */
+    JoinRules rules() {
+        final Map<Integer, Boolean> earlier = new HashMap<>();
+        archives.logs().forEach((id, log) -> earlier.put(id, log.recordingId() != RecordedLog.NO_RECORDING));
+        final List<PeerState> current = probe.current();
+        final List<PeerState> lastKnown = probe.lastKnown();
+        lastKnown.forEach(peer -> earlier.remove(peer.member()));
+        return new JoinRules(ctx.members().size(), own.get(), current, lastKnown, earlier);
+    }
+
+    /** See {@link JoinRules#hasAllVoters}. Any thread. */
+    boolean hasAllVoters() {
+        return hasAllVoters;
+    }
+
+    private boolean needsArchiveOf(final int id) {
+        final PeerState state = own.get();
+        final Optional<PeerState> peer =
+                probe.lastKnown().stream().filter(each -> each.member() == id).findFirst();
+        return state.activity() == PeerState.Activity.WAITING
+                ? peer.isEmpty()
+                : System.nanoTime() - hadLeaderAtNs > CATCH_UP_NS
+                        && peer.map(each -> each.isVoting() && state.isOfSameCluster(each))
+                                .orElse(true);
+    }
+
+    private void check() {
+        try {
+            filter.onFeatureLevel(member.featureLevel());
+            probe.ask(own.get());
+            final JoinRules rules = rules();
+            hasAllVoters = rules.hasAllVoters();
+            reportForeignMembers(rules);
+            if (rules.own().hasLeader()) {
+                hadLeaderAtNs = System.nanoTime();
+                hadNoTwinAtNs = hadLeaderAtNs;
+                onCaughtUp(rules);
+                task.pause(SETTLED_PAUSE_MS);
+            } else {
+                requireSameCluster(rules);
+                requireNoTwin();
+                requireLogInReach(rules);
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void reportForeignMembers(final JoinRules rules) {
+        for (final PeerState peer : rules.peers()) {
+            if (rules.own().isOfSameCluster(peer)) {
+                reportedForeign.remove(peer.member());
+            } else if (reportedForeign.add(peer.member())) {
+                LOGGER.warn("member {} is ignored: it belongs to {}", peer.member(), describe(peer.identity()));
+            }
+        }
+    }
+
+    private String describe(final ClusterIdentity other) {
+        if (!other.cluster().equals(ctx.clusterId())) {
+            return "cluster " + other.cluster() + ", not " + ctx.clusterId();
+        }
+        return "another cluster with the same UUID (one of the two was "
+                + (other.restore() == own.get().identity().restore()
+                        ? "formed again from empty directories)"
+                        : "created by 'cluster restore' or 'cluster adopt')");
+    }
+
+    private void onCaughtUp(final JoinRules rules) throws IOException {
+        if (rules.own().condition() == Condition.INCOMPLETE) {
+            files.markCaughtUp();
+            own.markIntact();
+        }
+        final ClusterIdentity identity = rules.own().identity();
+        if (identity.origin() != 0 || member.commitPosition() == 0) {
+            return;
+        }
+        int origin = rules.peers().stream()
+                .filter(peer ->
+                        peer.hasLeader() && peer.term() == rules.own().term() && identity.matches(peer.identity()))
+                .mapToInt(peer -> peer.identity().origin())
+                .filter(known -> known != 0)
+                .findFirst()
+                .orElse(0);
+        if (origin == 0 && !hasReadOrigin) {
+            hasReadOrigin = true;
+            origin = files.firstEntryChecksum();
+        }
+        if (origin != 0) {
+            final ClusterIdentity complete = new ClusterIdentity(identity.cluster(), identity.restore(), origin);
+            complete.write(files);
+            own.identity(complete);
+        }
+    }
+
+    private void requireSameCluster(final JoinRules rules) {
+        final Optional<ClusterIdentity> theirs = rules.foreignMajority();
+        if (theirs.isPresent()) {
+            throw new ServerException(
+                    "a majority of the members belongs to " + describe(theirs.get()) + ", so " + ctx.directory()
+                            + " is the wrong data directory; to join them, start with a directory that has only that cluster's files for member "
+                            + ctx.memberId());
+        }
+    }
+
+    /** A process that has just ended is still reported for a while. */
+    private void requireNoTwin() {
+        final Optional<String> twin = probe.twin();
+        if (twin.isEmpty()) {
+            hadNoTwinAtNs = System.nanoTime();
+        } else if (System.nanoTime() - hadNoTwinAtNs > 2 * ConsensusFilter.TWIN_SILENCE_NS) {
+            throw new ServerException("member " + ctx.memberId() + " is already running at " + twin.get()
+                    + ", and two processes must never run as one member; stop and disable one of them");
+        }
+    }
+
+    /** Aeron Cluster would ask for ever for entries that the others have deleted. */
+    private void requireLogInReach(final JoinRules rules) throws IOException {
+        final Map<Integer, RecordedLog> logs = archives.logs();
+        if (!rules.own().isVoting()
+                || System.nanoTime() - checkedLogAtNs < CATCH_UP_NS
+                || logs.values().stream().allMatch(log -> log.start() == 0)) {
+            return;
+        }
+        checkedLogAtNs = System.nanoTime();
+        final long end;
+        try (AeronArchive archive = AeronArchive.connect(member.archive())) {
+            end = RecordedLog.in(archive).end();
+        } catch (final AeronException busy) {
+            return;
+        }
+        final Set<Integer> ahead = logs.entrySet().stream()
+                .filter(log -> log.getValue().start() > end)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        if (end < 0 || ahead.isEmpty()) {
+            return;
+        }
+        final String cause =
+                "its log ends at position " + end + ", and members " + ahead + " have deleted the entries that follow";
+        if (rules.confirmedLeader()
+                .filter(leader -> ahead.containsAll(leader.sources()))
+                .isPresent()) {
+            throw JoinGate.abandonLog(files, cause);
+        }
+        if (!hasReportedGap) {
+            hasReportedGap = true;
+            LOGGER.warn(
+                    "member {} may be unable to catch up until the others have a leader without it: {}",
+                    ctx.memberId(),
+                    cause);
+        }
+    }
+
+    private void onError(final Throwable error) {
+        if (!task.isEnded()) {
+            task.end();
+            member.fail(error);
+        }
+    }
+
+    @Override
+    public void close() {
+        task.close(CLOSE_TIMEOUT_MS);
+        archives.close();
+    }
+}

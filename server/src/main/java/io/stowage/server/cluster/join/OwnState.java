@@ -1,0 +1,86 @@
+package io.stowage.server.cluster.join;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.service.Cluster;
+import io.stowage.server.cluster.join.PeerState.Activity;
+import io.stowage.server.cluster.log.LogState;
+import io.stowage.server.cluster.log.LogState.Condition;
+
+/** This member's {@link PeerState}: what recovery found on disk, and what the consensus module has done since. Thread-safe. */
+final class OwnState {
+    private final int member;
+    private volatile ClusterIdentity identity;
+    private volatile long tag;
+    private volatile LogState log;
+    private volatile Activity activity = Activity.WAITING;
+    private volatile long term;
+    private volatile long votedTerm;
+
+    OwnState(final int member, final ClusterIdentity identity, final LogState log, final long votedTerm) {
+        this.member = member;
+        this.identity = identity;
+        this.tag = identity.tag();
+        this.log = log;
+        this.term = log.lastTerm();
+        this.votedTerm = votedTerm;
+    }
+
+    PeerState get() {
+        // The activity is written last and read first, so the term is never older than it.
+        final Activity current = activity;
+        final LogState found = log;
+        return new PeerState(
+                member, identity, found.condition(), current, term, found.end(), Math.max(term, votedTerm));
+    }
+
+    long tag() {
+        return tag;
+    }
+
+    void identity(final ClusterIdentity value) {
+        identity = value;
+        tag = value.tag();
+    }
+
+    LogState log() {
+        return log;
+    }
+
+    void log(final LogState value) {
+        term = value.lastTerm();
+        log = value;
+    }
+
+    void markIntact() {
+        final LogState found = log;
+        log = new LogState(Condition.INTACT, found.lastTerm(), found.end(), "");
+    }
+
+    /** The member may vote, but its consensus module is not running. */
+    void markStarting() {
+        activity = Activity.STARTING;
+    }
+
+    /** Called in each duty cycle of the consensus module. It allocates nothing. */
+    void observe(final ConsensusModule.Context module) {
+        final long step = module.electionStateCounter().getPlain();
+        final boolean isElecting = step != ElectionState.CLOSED.code();
+        if (!isElecting && (activity == Activity.FOLLOWING || activity == Activity.LEADING)) {
+            return;
+        }
+        votedTerm = module.nodeStateFile().candidateTerm().candidateTermId();
+        if (isElecting) {
+            // From this step on, the member may record entries.
+            if (term == LogState.NO_TERM && step >= ElectionState.LEADER_READY.code()) {
+                term = 0;
+            }
+            activity = Activity.ELECTING;
+        } else {
+            term = module.leadershipTermIdCounter().getPlain();
+            activity = module.clusterNodeRoleCounter().getPlain() == Cluster.Role.LEADER.code()
+                    ? Activity.LEADING
+                    : Activity.FOLLOWING;
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package io.stowage.server.cluster.join;
+
+import io.aeron.archive.client.AeronArchive;
+import io.stowage.server.ResourceStack;
+
+/** The part of a member that votes and records the log, as {@link JoinGate} and {@link MembershipWatch} see it. */
+public interface Participant {
+    /** Starts the archive, the consensus module and whatever needs them. Called at most once. */
+    void start(ResourceStack opened);
+
+    /** Stops the member. */
+    void fail(Throwable cause);
+
+    int featureLevel();
+
+    long commitPosition();
+
+    /** How to reach the member's own archive. */
+    AeronArchive.Context archive();
+}

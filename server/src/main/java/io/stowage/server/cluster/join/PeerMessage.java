@@ -1,0 +1,91 @@
+package io.stowage.server.cluster.join;
+
+import io.aeron.protocol.HeaderFlyweight;
+import io.stowage.server.cluster.log.LogState.Condition;
+import io.stowage.server.cluster.members.ListedHosts;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A query for another member's state, or its reply. Both have the same fields, behind an Aeron header of the extension type, which
+ * earlier releases ignore. Later releases may append fields.
+ *
+ * @param token chosen for a query, and repeated in its reply.
+ * @param twin  in a reply: another address from which the asking member has just been heard; otherwise empty.
+ */
+record PeerMessage(boolean isReply, long token, PeerState state, ListedHosts hosts, String twin) {
+    static final int MAX_LENGTH = 8 << 10;
+
+    /** Frame length 0, Aeron's version 0, no flags, and the type. */
+    private static final long HEADER = HeaderFlyweight.HDR_TYPE_EXT;
+
+    private static final int MAGIC = 0x53_54_50_31;
+
+    @SuppressWarnings("EnumOrdinal")
+    ByteBuffer encode() {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (DataOutputStream out = new DataOutputStream(bytes)) {
+            out.writeLong(HEADER);
+            out.writeInt(MAGIC);
+            out.writeBoolean(isReply);
+            out.writeLong(token);
+            out.writeInt(state.member());
+            out.writeLong(state.identity().cluster().getMostSignificantBits());
+            out.writeLong(state.identity().cluster().getLeastSignificantBits());
+            out.writeInt(state.identity().restore());
+            out.writeInt(state.identity().origin());
+            out.writeByte(state.condition().ordinal());
+            out.writeByte(state.activity().ordinal());
+            out.writeLong(state.term());
+            out.writeLong(state.logEnd());
+            out.writeLong(state.votedTerm());
+            out.writeLong(hosts.generation());
+            out.writeByte(hosts.hosts().size());
+            for (final Map.Entry<Integer, String> host : hosts.hosts().entrySet()) {
+                out.writeInt(host.getKey());
+                out.writeUTF(host.getValue());
+            }
+            out.writeUTF(twin);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return ByteBuffer.wrap(bytes.toByteArray());
+    }
+
+    /** Null if the bytes are not such a message. */
+    @SuppressWarnings("EnumOrdinal")
+    static @Nullable PeerMessage decode(final byte[] bytes, final int length) {
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes, 0, length))) {
+            if (in.readLong() != HEADER || in.readInt() != MAGIC) {
+                return null;
+            }
+            final boolean isReply = in.readBoolean();
+            final long token = in.readLong();
+            final PeerState state = new PeerState(
+                    in.readInt(),
+                    new ClusterIdentity(new UUID(in.readLong(), in.readLong()), in.readInt(), in.readInt()),
+                    Condition.values()[in.readByte()],
+                    PeerState.Activity.values()[in.readByte()],
+                    in.readLong(),
+                    in.readLong(),
+                    in.readLong());
+            final long generation = in.readLong();
+            final Map<Integer, String> hosts = new TreeMap<>();
+            for (int left = in.readUnsignedByte(); left > 0; left--) {
+                hosts.put(in.readInt(), in.readUTF());
+            }
+            return new PeerMessage(isReply, token, state, new ListedHosts(generation, hosts), in.readUTF());
+        } catch (final IOException | IndexOutOfBoundsException malformed) {
+            return null;
+        }
+    }
+}

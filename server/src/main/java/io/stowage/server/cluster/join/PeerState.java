@@ -1,0 +1,59 @@
+package io.stowage.server.cluster.join;
+
+import io.stowage.server.cluster.log.LogState;
+import io.stowage.server.cluster.log.LogState.Condition;
+
+/**
+ * What a member reports about its log and its part in elections.
+ *
+ * @param term      the last leadership term in its log.
+ * @param logEnd    where its log ended at startup.
+ * @param votedTerm the highest term in which it may have voted.
+ */
+record PeerState(
+        int member,
+        ClusterIdentity identity,
+        Condition condition,
+        Activity activity,
+        long term,
+        long logEnd,
+        long votedTerm) {
+    /** Members exchange the ordinals, so the order is fixed. */
+    enum Activity {
+        /** It may not vote yet. */
+        WAITING,
+        /** It may vote, and is loading its snapshot. */
+        STARTING,
+        ELECTING,
+        FOLLOWING,
+        LEADING
+    }
+
+    /** Whether it proves that the cluster has been formed. */
+    boolean hasHistory() {
+        return term != LogState.NO_TERM || condition == Condition.UNUSABLE;
+    }
+
+    boolean hasUsableLog() {
+        return condition == Condition.INTACT || condition == Condition.INCOMPLETE;
+    }
+
+    boolean isVoting() {
+        return activity == Activity.ELECTING || hasLeader();
+    }
+
+    boolean hasLeader() {
+        return activity == Activity.FOLLOWING || activity == Activity.LEADING;
+    }
+
+    boolean hasBetterLogThan(final PeerState other) {
+        return term != other.term ? term > other.term : logEnd > other.logEnd;
+    }
+
+    /** An empty member knows only the UUID from its configuration. */
+    boolean isOfSameCluster(final PeerState other) {
+        return condition == Condition.EMPTY || other.condition == Condition.EMPTY
+                ? identity.cluster().equals(other.identity.cluster())
+                : identity.matches(other.identity);
+    }
+}

@@ -1,0 +1,209 @@
+package io.stowage.server.cluster.join;
+
+import io.aeron.Aeron;
+import io.aeron.exceptions.AeronException;
+import io.stowage.codecs.wire.DriverTime;
+import io.stowage.codecs.wire.HostPort;
+import io.stowage.server.HostDirectory;
+import io.stowage.server.PeriodicTask;
+import io.stowage.server.ServerException;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.log.LogCopy;
+import io.stowage.server.cluster.log.LogCopySource;
+import io.stowage.server.cluster.log.LogFiles;
+import io.stowage.server.cluster.log.LogState;
+import io.stowage.server.cluster.log.LogState.Condition;
+import io.stowage.server.cluster.log.LossMarker;
+import io.stowage.server.cluster.members.MemberNames;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.ErrorHandler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Waits until a member without an intact log may vote, and fetches the state for it if {@link JoinRules} say so. */
+final class PendingJoin {
+    private static final Logger LOGGER = LoggerFactory.getLogger(PendingJoin.class);
+    private static final long CHECK_INTERVAL_MS = 50;
+    private static final long RETRY_PAUSE_MS = 1_000;
+    private static final long COPY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long LOG_DELAY_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** Nothing is published on this stream. */
+    private static final int PLACEHOLDER_STREAM = 5_791;
+
+    private final ClusterMemberContext ctx;
+    private final OwnState own;
+    private final MemberNames names;
+    private final PeerProbe probe;
+    private final MembershipWatch watch;
+    private final long startNs = System.nanoTime();
+    private volatile String awaited = "the other members";
+    private long awaitedSinceNs = startNs;
+    private String logged = "";
+
+    PendingJoin(
+            final ClusterMemberContext ctx,
+            final OwnState own,
+            final MemberNames names,
+            final PeerProbe probe,
+            final MembershipWatch watch) {
+        this.ctx = ctx;
+        this.own = own;
+        this.names = names;
+        this.probe = probe;
+        this.watch = watch;
+    }
+
+    /** Binds the consensus port until the result is closed, so that the member answers queries without a consensus module. */
+    static Aeron bindPort(final ClusterMemberContext ctx, final ErrorHandler errors) {
+        final Aeron aeron = Aeron.connect(new Aeron.Context()
+                .aeronDirectoryName(ctx.media().aeronDirectoryName())
+                .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
+                .clientName("stowage-join")
+                .errorHandler(errors));
+        try {
+            aeron.addSubscription(
+                    "aeron:udp?endpoint=" + ctx.members().member(ctx.memberId()).consensus(), PLACEHOLDER_STREAM);
+            return aeron;
+        } catch (final RuntimeException e) {
+            aeron.close();
+            throw e;
+        }
+    }
+
+    /** What the member waits for. Any thread. */
+    String awaited() {
+        return awaited;
+    }
+
+    /** Returns true once the member may vote, or false if the task was ended. */
+    boolean await(final PeriodicTask task) throws IOException {
+        do {
+            final JoinRules rules = watch.rules();
+            switch (decide(rules)) {
+                case JoinRules.Wait wait ->
+                    report(wait.awaited() + " (" + own.log().cause() + "; members that reply: " + replying(rules)
+                            + ")");
+                case JoinRules.Join join -> {
+                    join(join, rules);
+                    return true;
+                }
+                case JoinRules.Fetch leader -> {
+                    // Until then, the leader may still count the previous process of this member in its majority.
+                    if (System.nanoTime() - startNs > ctx.elections().electionTimeoutNs() && fetch(leader, task)) {
+                        return true;
+                    }
+                }
+            }
+        } while (task.pause(CHECK_INTERVAL_MS));
+        return false;
+    }
+
+    private JoinRules.Decision decide(final JoinRules rules) {
+        for (final PeerMessage reply : probe.replies()) {
+            if (reply.state().hasLeader() && rules.own().isOfSameCluster(reply.state())) {
+                names.accept(reply.hosts());
+            }
+        }
+        final Optional<String> twin = probe.twin();
+        return twin.isPresent()
+                ? new JoinRules.Wait("the end of another process that runs as this member, at " + twin.get())
+                : rules.decide(System.nanoTime() - startNs > ctx.elections().startupCanvassTimeoutNs());
+    }
+
+    private static String replying(final JoinRules rules) {
+        final String ids = Stream.concat(
+                        rules.peers().stream().map(PeerState::member), rules.earlier().keySet().stream())
+                .sorted()
+                .map(String::valueOf)
+                .collect(Collectors.joining(", "));
+        return ids.isEmpty() ? "none" : ids;
+    }
+
+    private void report(final String what) {
+        if (!what.equals(awaited)) {
+            awaited = what;
+            awaitedSinceNs = System.nanoTime();
+        } else if (!what.equals(logged) && System.nanoTime() - awaitedSinceNs > LOG_DELAY_NS) {
+            logged = what;
+            LOGGER.info("member {} does not vote yet, and waits for {}", ctx.memberId(), what);
+        }
+    }
+
+    private void join(final JoinRules.Join join, final JoinRules rules) throws IOException {
+        if (join.mayLoseEntries()) {
+            LOGGER.warn(
+                    "a majority of the members may have lost log entries, so the most complete log wins, and the newest commands may be lost; member {} votes although {}",
+                    ctx.memberId(),
+                    own.log().cause());
+            LossMarker.write(ctx.directory());
+        }
+        if (own.log().condition() == Condition.EMPTY) {
+            final LogFiles files = new LogFiles(ctx.directory());
+            files.abstainUpTo(rules.highestTerm(join.identity()));
+            join.identity().write(files);
+            own.identity(join.identity());
+            own.markIntact();
+        }
+    }
+
+    private boolean fetch(final JoinRules.Fetch leader, final PeriodicTask task) throws IOException {
+        awaited = "the state, which it is fetching from the leader";
+        LOGGER.info(
+                "member {} fetches the state from the leader, because {}",
+                ctx.memberId(),
+                own.log().cause());
+        final StagedCopy staged = new StagedCopy(ctx.directory());
+        try {
+            if (!copy(staged, leader, task)) {
+                return false;
+            }
+            final LogState copied = staged.recover();
+            if (copied.condition() != Condition.INTACT) {
+                throw new ServerException(copied.cause());
+            }
+            HostDirectory.keepMemberNumber(ctx.directory(), ctx.memberId());
+            staged.install(leader.identity(), watch.rules().highestTerm(leader.identity()), names.list());
+            own.identity(leader.identity());
+            own.log(copied);
+            LOGGER.info("member {} has fetched the state, up to log position {}", ctx.memberId(), copied.end());
+            return true;
+        } catch (final ServerException | AeronException e) {
+            LOGGER.warn("member {} could not fetch the state, and will try again: {}", ctx.memberId(), e.getMessage());
+            task.pause(RETRY_PAUSE_MS);
+            return false;
+        } finally {
+            staged.discard();
+        }
+    }
+
+    /** False if the leader was not confirmed throughout the copy. */
+    private boolean copy(final StagedCopy staged, final JoinRules.Fetch leader, final PeriodicTask task) {
+        final LogCopySource source = new LogCopySource(
+                leader.sources().stream().map(ctx.members()::member).toList(),
+                names,
+                true,
+                ctx.sessions().secrets(),
+                HostPort.bracketed(probe.address().getHostAddress()),
+                ctx.log().segmentBytes(),
+                COPY_TIMEOUT_NS);
+        try (LogCopy copy = staged.start(source)) {
+            while (!task.isEnded()
+                    && decide(watch.rules()) instanceof JoinRules.Fetch current
+                    && current.term() == leader.term()
+                    && current.identity().matches(leader.identity())) {
+                if (copy.isComplete()) {
+                    return true;
+                }
+                if (copy.work() == 0) {
+                    task.pause(1);
+                }
+            }
+            return false;
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.stowage.server.cluster.join;
+
+import io.stowage.server.DurableFiles;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.log.LogCopy;
+import io.stowage.server.cluster.log.LogCopySource;
+import io.stowage.server.cluster.log.LogFiles;
+import io.stowage.server.cluster.log.LogRecovery;
+import io.stowage.server.cluster.log.LogState;
+import io.stowage.server.cluster.members.ListedHosts;
+import io.stowage.server.cluster.members.MemberListFile;
+import io.stowage.server.cluster.members.MemberNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.agrona.IoUtil;
+
+/** A copy of the leader's snapshot and log, which is made beside a member's own and then replaces them. */
+public final class StagedCopy {
+    private static final int QUERY_ROUNDS = 10;
+
+    private final LogFiles target;
+    private final LogFiles staged;
+
+    /** Discards what an interrupted copy left in the member's data directory. */
+    public StagedCopy(final Path directory) {
+        target = new LogFiles(directory);
+        staged = new LogFiles(directory.resolve("replacement"));
+        discard();
+    }
+
+    public LogCopy start(final LogCopySource source) {
+        return LogCopy.start(staged.directory(), source);
+    }
+
+    /** Installs the finished copy for a member that is not running, with the identity of the member that it came from. */
+    public void install(final MemberEndpoints members, final int member, final int source, final MemberNames names)
+            throws IOException {
+        final PeerState own = new PeerState(
+                member,
+                new ClusterIdentity(new UUID(0, 0), 0, 0),
+                LogState.Condition.EMPTY,
+                PeerState.Activity.WAITING,
+                LogState.NO_TERM,
+                0,
+                LogState.NO_TERM);
+        try (PeerProbe probe = new PeerProbe(members, member, names, TimeUnit.MINUTES.toNanos(1))) {
+            for (int round = 0; round < QUERY_ROUNDS && probe.current().size() < members.size() - 1; round++) {
+                probe.ask(own);
+            }
+            // Members of earlier releases do not reply, and have no identity beyond the UUID.
+            final List<PeerState> peers = probe.current();
+            final ClusterIdentity identity = peers.stream()
+                    .filter(peer -> peer.member() == source)
+                    .findFirst()
+                    .orElse(own)
+                    .identity();
+            install(
+                    identity,
+                    new JoinRules(members.size(), own, peers, peers, Map.of()).highestTerm(identity),
+                    names.list());
+        }
+    }
+
+    /** A crash at any step leaves the old log, an empty member, or the new log. */
+    void install(final ClusterIdentity identity, final long votedTerm, final ListedHosts hosts) throws IOException {
+        identity.write(staged);
+        staged.abstainUpTo(votedTerm);
+        if (hosts.generation() > 0) {
+            MemberListFile.write(staged.directory(), hosts);
+        }
+        move(target.cluster(), staged.directory().resolve("old-cluster"));
+        move(target.archive(), staged.directory().resolve("old-archive"));
+        move(staged.archive(), target.archive());
+        move(staged.cluster(), target.cluster());
+        discard();
+    }
+
+    /** Checks the finished copy. */
+    LogState recover() {
+        return LogRecovery.run(staged.directory(), null);
+    }
+
+    void discard() {
+        IoUtil.delete(staged.directory().toFile(), true);
+    }
+
+    private void move(final Path from, final Path to) throws IOException {
+        if (Files.exists(from)) {
+            Files.move(from, to);
+            DurableFiles.forceFolder(target.directory());
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.stowage.server.cluster.log;
+
+import io.aeron.archive.codecs.CatalogHeaderDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorEncoder;
+import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
+import io.aeron.archive.codecs.RecordingDescriptorHeaderEncoder;
+import io.aeron.archive.codecs.RecordingState;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.zip.CRC32C;
+import org.agrona.BitUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads an archive's list of recordings, and corrects their stop positions while the archive is not running.
+ *
+ * <p>Aeron's own recovery checks only the last frame of the last file, and trusts a recording that was stopped. After a power cut,
+ * any page that was not flushed may be missing.
+ */
+final class ArchiveCatalog {
+    private static final String FILE = "archive.catalog";
+    private static final int HEADER = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
+
+    private final Path file;
+    private final UnsafeBuffer buffer;
+    private final Map<Long, Recording> recordings = new TreeMap<>();
+    private final Map<Long, Integer> offsets = new HashMap<>();
+
+    /** A catalog that is missing or unreadable has no recordings. */
+    ArchiveCatalog(final Path archive) throws IOException {
+        file = archive.resolve(FILE);
+        buffer = new UnsafeBuffer(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
+        final int alignment = alignment();
+        int offset = CatalogHeaderDecoder.BLOCK_LENGTH;
+        while (alignment > 0 && offset + HEADER < buffer.capacity()) {
+            final RecordingDescriptorHeaderDecoder header = header(offset);
+            if (header.length() < RecordingDescriptorDecoder.BLOCK_LENGTH
+                    || header.length() > buffer.capacity() - offset - HEADER) {
+                break;
+            }
+            if (header.stateRaw() == RecordingState.VALID.value()) {
+                final RecordingDescriptorDecoder found = new RecordingDescriptorDecoder()
+                        .wrap(
+                                buffer,
+                                offset + HEADER,
+                                RecordingDescriptorDecoder.BLOCK_LENGTH,
+                                RecordingDescriptorDecoder.SCHEMA_VERSION);
+                recordings.put(
+                        found.recordingId(),
+                        new Recording(
+                                archive,
+                                found.recordingId(),
+                                found.startPosition(),
+                                found.stopPosition(),
+                                found.termBufferLength(),
+                                found.segmentFileLength()));
+                offsets.put(found.recordingId(), offset);
+            }
+            offset += BitUtil.align(HEADER + header.length(), alignment);
+        }
+    }
+
+    @Nullable
+    Recording recording(final long id) {
+        return recordings.get(id);
+    }
+
+    boolean hasEntries() throws IOException {
+        for (final Recording recording : recordings.values()) {
+            if (recording.validEnd(recording.start()) > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Stops each recording that is still open at its last valid frame, and deletes a catalog whose header was never flushed. */
+    void stopOpenRecordings() throws IOException {
+        if (alignment() == 0) {
+            Files.deleteIfExists(file);
+        }
+        for (final Recording recording : List.copyOf(recordings.values())) {
+            if (recording.isOpen()) {
+                stop(recording, recording.validEnd(recording.start()));
+            }
+        }
+    }
+
+    /** Durably makes a position the end of a recording, which is then no longer listed here. */
+    void stop(final Recording recording, final long position) throws IOException {
+        recordings.remove(recording.id());
+        recording.truncate(position);
+        if (position == recording.stop()) {
+            return;
+        }
+        final int offset = Objects.requireNonNull(offsets.get(recording.id()));
+        final int length = header(offset).length();
+        new RecordingDescriptorEncoder()
+                .wrap(buffer, offset + HEADER)
+                .stopPosition(position)
+                .stopTimestamp(System.currentTimeMillis());
+        final CRC32C checksum = new CRC32C();
+        checksum.update(buffer.byteArray(), offset + HEADER, length);
+        new RecordingDescriptorHeaderEncoder().wrap(buffer, offset).checksum((int) checksum.getValue());
+        try (RandomAccessFile catalog = new RandomAccessFile(file.toFile(), "rwd")) {
+            catalog.seek(offset);
+            catalog.write(buffer.byteArray(), offset, HEADER + length);
+        }
+    }
+
+    private int alignment() {
+        return buffer.capacity() < CatalogHeaderDecoder.BLOCK_LENGTH
+                ? 0
+                : new CatalogHeaderDecoder()
+                        .wrap(buffer, 0, CatalogHeaderDecoder.BLOCK_LENGTH, CatalogHeaderDecoder.SCHEMA_VERSION)
+                        .alignment();
+    }
+
+    private RecordingDescriptorHeaderDecoder header(final int offset) {
+        return new RecordingDescriptorHeaderDecoder()
+                .wrap(buffer, offset, HEADER, RecordingDescriptorHeaderDecoder.SCHEMA_VERSION);
+    }
+}

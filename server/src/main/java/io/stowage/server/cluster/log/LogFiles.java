@@ -1,0 +1,129 @@
+package io.stowage.server.cluster.log;
+
+import io.aeron.cluster.NodeStateFile;
+import io.aeron.cluster.RecordingLog;
+import io.aeron.exceptions.AeronException;
+import io.stowage.codecs.wire.TextReader;
+import io.stowage.server.DurableFiles;
+import io.stowage.server.journal.SyncLevel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The small files in {@code cluster} that say how far a member's log can be trusted. They are replaced together with the log.
+ *
+ * <pre>
+ *   log-sync         "batch", or "process" and the kernel's boot ID: how the last run wrote the log
+ *   log-incomplete   the log may lack acknowledged entries, until the member has caught up
+ *   log-unusable     why the member must fetch the state from a leader
+ *   node-state.dat   Aeron's: the last term in which the member voted
+ * </pre>
+ *
+ * @param directory the member's data directory.
+ */
+public record LogFiles(Path directory) {
+    static final String FLUSHED = "batch";
+    static final String SYNC = "log-sync";
+    static final String INCOMPLETE = "log-incomplete";
+    static final String UNUSABLE = "log-unusable";
+
+    public Path cluster() {
+        return directory.resolve(LogCopy.CLUSTER);
+    }
+
+    public Path archive() {
+        return directory.resolve(LogCopy.ARCHIVE);
+    }
+
+    /** Records how the log is written from now on. Call this before the archive starts. */
+    public void beginRun(final SyncLevel level) throws IOException {
+        if (!Files.exists(cluster()) || !Files.exists(archive())) {
+            Files.createDirectories(cluster());
+            Files.createDirectories(archive());
+            DurableFiles.forceFolder(directory);
+        }
+        write(SYNC, level == SyncLevel.BATCH ? FLUSHED : unflushedInThisBoot());
+    }
+
+    public void markCaughtUp() throws IOException {
+        Files.deleteIfExists(cluster().resolve(INCOMPLETE));
+        DurableFiles.forceFolder(cluster());
+    }
+
+    /** Makes the next start fetch the state. */
+    public void markUnusable(final String cause) throws IOException {
+        write(UNUSABLE, cause);
+    }
+
+    /** Makes the next recovery keep whatever is readable. For a copy that is being restored. */
+    public void allowSalvage() throws IOException {
+        if (FLUSHED.equals(read(SYNC))) {
+            Files.delete(cluster().resolve(SYNC));
+        }
+        Files.deleteIfExists(cluster().resolve(UNUSABLE));
+        Files.deleteIfExists(cluster().resolve(NodeStateFile.FILENAME));
+    }
+
+    /** The last term in which the member voted; empty if that file is damaged. */
+    public OptionalLong votedTerm() throws IOException {
+        if (!Files.exists(cluster().resolve(NodeStateFile.FILENAME))) {
+            return OptionalLong.of(LogState.NO_TERM);
+        }
+        try (NodeStateFile votes = new NodeStateFile(cluster().toFile(), false, 0)) {
+            return OptionalLong.of(votes.candidateTerm().candidateTermId());
+        } catch (final AeronException | IllegalStateException | IndexOutOfBoundsException damaged) {
+            return OptionalLong.empty();
+        }
+    }
+
+    /** Keeps the member from voting in this term or an earlier one. */
+    public void abstainUpTo(final long term) throws IOException {
+        Files.createDirectories(cluster());
+        if (votedTerm().isEmpty()) {
+            Files.delete(cluster().resolve(NodeStateFile.FILENAME));
+        }
+        try (NodeStateFile votes = new NodeStateFile(cluster().toFile(), true, 1)) {
+            votes.proposeMaxCandidateTermId(term, 0, System.currentTimeMillis());
+        }
+        DurableFiles.forceFolder(cluster());
+    }
+
+    /** Flushes the entry at position 0 and returns its checksum; 0 if the log no longer has that entry. */
+    public int firstEntryChecksum() throws IOException {
+        try (RecordingLog terms = new RecordingLog(cluster().toFile(), false)) {
+            final Recording log = new ArchiveCatalog(archive()).recording(terms.findLastTermRecordingId());
+            if (log == null || log.start() > 0) {
+                return 0;
+            }
+            DurableFiles.forceTree(log.segment(0));
+            return log.firstChecksum();
+        }
+    }
+
+    static String unflushedInThisBoot() {
+        try {
+            return "process "
+                    + Files.readString(Path.of("/proc/sys/kernel/random/boot_id"))
+                            .strip();
+        } catch (final IOException unknown) {
+            // Matches no other run.
+            return "process " + UUID.randomUUID();
+        }
+    }
+
+    @Nullable
+    String read(final String name) throws IOException {
+        final Path file = cluster().resolve(name);
+        return Files.exists(file) ? TextReader.read(file).strip() : null;
+    }
+
+    void write(final String name, final String text) throws IOException {
+        if (!text.equals(read(name))) {
+            DurableFiles.replace(cluster().resolve(name), text + '\n');
+        }
+    }
+}

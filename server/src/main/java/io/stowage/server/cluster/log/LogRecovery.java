@@ -1,0 +1,230 @@
+package io.stowage.server.cluster.log;
+
+import io.aeron.Aeron;
+import io.aeron.archive.Archive;
+import io.aeron.archive.status.RecordingPos;
+import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.RecordingLog.Entry;
+import io.stowage.server.DurableFiles;
+import io.stowage.server.HostDirectory;
+import io.stowage.server.ServerException;
+import io.stowage.server.cluster.log.LogState.Condition;
+import io.stowage.server.cluster.members.ElectionCounter;
+import java.io.IOException;
+import java.nio.MappedByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.status.CountersReader;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks a member's log and snapshots before its archive starts, and cuts them back to a consistent prefix.
+ *
+ * <p>Aeron always flushes {@code recording.log} and the catalog. With {@code journal.sync = process} it does not flush the recordings
+ * that they name, so after a power cut they can refer to terms and snapshots that are gone. A log that was flushed and is damaged
+ * nevertheless is left untouched.
+ */
+public final class LogRecovery {
+    private static final Logger LOGGER = LoggerFactory.getLogger(LogRecovery.class);
+
+    /** The longest single write of the archive, and so the most that a power cut can tear in a flushed log. */
+    private static final long LONGEST_WRITE_BYTES = Archive.Configuration.fileIoMaxLength();
+
+    private final LogFiles files;
+    private final @Nullable String aeronDirectory;
+    private final ArchiveCatalog catalog;
+    private final @Nullable String sync;
+    private final boolean wasFlushed;
+
+    private LogRecovery(final LogFiles files, final @Nullable String aeronDirectory) throws IOException {
+        this.files = files;
+        this.aeronDirectory = aeronDirectory;
+        catalog = new ArchiveCatalog(files.archive());
+        sync = files.read(LogFiles.SYNC);
+        wasFlushed = LogFiles.FLUSHED.equals(sync);
+    }
+
+    /**
+     * Recovers the log in a data directory. It can be interrupted and repeated at any point.
+     *
+     * @param aeronDirectory where the last run's media driver may have left its counters; null if it cannot have.
+     */
+    public static LogState run(final Path directory, final @Nullable String aeronDirectory) {
+        try {
+            return new LogRecovery(new LogFiles(directory), aeronDirectory).recover();
+        } catch (final IOException e) {
+            throw new ServerException(
+                    "the replicated log in " + directory + " cannot be recovered (" + e.getMessage()
+                            + "); check the disk",
+                    e);
+        }
+    }
+
+    private LogState recover() throws IOException {
+        final String marked = files.read(LogFiles.UNUSABLE);
+        if (marked != null) {
+            return LogState.unusable(marked);
+        }
+        final boolean hasVotes = files.votedTerm().isPresent();
+        final boolean hasRun = HostDirectory.hasClusterState(files.directory());
+        final List<Entry> entries = hasRun ? entries() : List.of();
+        final List<Entry> terms = ofType(entries, RecordingLog.ENTRY_TYPE_TERM);
+        if (terms.isEmpty()) {
+            // Recordings without a term mean that recording.log was emptied, or that the first term was never joined.
+            final boolean isIntact = hasRun && hasVotes && !catalog.hasEntries();
+            catalog.stopOpenRecordings();
+            return new LogState(isIntact ? Condition.INTACT : Condition.EMPTY, LogState.NO_TERM, 0, "it has no log");
+        }
+        final Recording log = catalog.recording(terms.getLast().recordingId);
+        if (log == null) {
+            return LogState.unusable("its log is not in " + files.archive());
+        }
+        return hasVotes
+                ? recover(log, terms, ofType(entries, RecordingLog.ENTRY_TYPE_SNAPSHOT))
+                : LogState.unusable("the record of its votes in " + files.cluster() + " is damaged");
+    }
+
+    private LogState recover(final Recording log, final List<Entry> terms, final List<Entry> snapshots)
+            throws IOException {
+        final NavigableSet<Long> readable = readablePositions(snapshots);
+        final long end =
+                log.validEnd(wasFlushed && !readable.isEmpty() ? Math.max(log.start(), readable.last()) : log.start());
+        final long knownEnd = Stream.concat(terms.stream(), snapshots.stream())
+                .mapToLong(entry ->
+                        entry.type == RecordingLog.ENTRY_TYPE_TERM ? entry.termBaseLogPosition : entry.logPosition)
+                .reduce(log.stop(), Math::max);
+        final long tornBytes = log.isOpen() ? log.writtenBeyond(end) : 0;
+        final List<Entry> keptTerms =
+                terms.stream().filter(term -> term.termBaseLogPosition <= end).toList();
+        if (keptTerms.isEmpty() || (wasFlushed && (end < knownEnd || tornBytes > LONGEST_WRITE_BYTES))) {
+            return LogState.unusable("its log is damaged at position " + end + ", in " + log.segment(end));
+        }
+        final Set<Long> usable = readable.subSet(log.start(), true, end, true);
+        // The log of an adopted cluster begins at 0, but its first state is only in a snapshot.
+        if (usable.isEmpty() && (log.start() > 0 || (wasFlushed && !snapshots.isEmpty()))) {
+            return LogState.unusable(
+                    "it has no readable snapshot for its log, which runs from position " + log.start() + " to " + end);
+        }
+
+        // A partial write was never acknowledged, but it cannot be told from damage to entries that were.
+        if (end < knownEnd
+                || (log.isOpen() && (tornBytes > 0 || (sync != null && !wasFlushed)) && end < lastRecorded(log))) {
+            files.write(
+                    LogFiles.INCOMPLETE,
+                    "its log ends at position " + end + " and may lack newer entries, as after a power cut");
+        }
+        final List<Entry> keptSnapshots = snapshots.stream()
+                .filter(part -> usable.contains(part.logPosition))
+                .toList();
+        final boolean losesSnapshot = !snapshots.isEmpty() && !usable.contains(snapshots.getLast().logPosition);
+        if (losesSnapshot) {
+            LOGGER.warn(
+                    "the snapshot at position {} cannot be used; the log is replayed from an earlier position",
+                    snapshots.getLast().logPosition);
+        }
+        if (losesSnapshot || keptTerms.size() < terms.size() || keptTerms.getLast().logPosition > end) {
+            rewrite(keptTerms, keptSnapshots);
+        }
+        catalog.stop(log, end);
+        catalog.stopOpenRecordings();
+        if (!wasFlushed) {
+            DurableFiles.forceTree(files.archive());
+        }
+        final String cause = files.read(LogFiles.INCOMPLETE);
+        return new LogState(
+                cause == null ? Condition.INTACT : Condition.INCOMPLETE,
+                keptTerms.getLast().leadershipTermId,
+                end,
+                cause == null ? "" : cause);
+    }
+
+    /** The positions of the snapshots whose two parts, the engine's and the consensus module's, are undamaged. */
+    private NavigableSet<Long> readablePositions(final List<Entry> snapshots) throws IOException {
+        final Set<Long> withOnePart = new HashSet<>();
+        final NavigableSet<Long> positions = new TreeSet<>();
+        for (final Entry part : snapshots) {
+            final Recording recording = catalog.recording(part.recordingId);
+            if (recording == null) {
+                continue;
+            }
+            // Aeron lists a snapshot once it is written, which can be just before its recording is stopped.
+            final long end = recording.validEnd(recording.start());
+            final boolean isWhole =
+                    recording.isOpen() ? wasFlushed || end >= lastRecorded(recording) : end == recording.stop();
+            if (isWhole && end > recording.start() && !withOnePart.add(part.logPosition)) {
+                positions.add(part.logPosition);
+            }
+        }
+        return positions;
+    }
+
+    /**
+     * How far the last run had recorded, according to the counters that a killed process leaves in shared memory. This tells a crash
+     * from a power cut. {@link Long#MAX_VALUE} if it is not known.
+     */
+    private long lastRecorded(final Recording recording) {
+        if (aeronDirectory == null || !LogFiles.unflushedInThisBoot().equals(sync)) {
+            return Long.MAX_VALUE;
+        }
+        MappedByteBuffer mapping = null;
+        try {
+            mapping = ElectionCounter.map(aeronDirectory);
+            final CountersReader counters = ElectionCounter.countersOf(mapping);
+            final int counter = RecordingPos.findCounterIdByRecording(counters, recording.id(), Aeron.NULL_VALUE);
+            return counter == CountersReader.NULL_COUNTER_ID ? Long.MAX_VALUE : counters.getCounterValue(counter);
+        } catch (final RuntimeException missingOrUnfinished) {
+            return Long.MAX_VALUE;
+        } finally {
+            IoUtil.unmap(mapping);
+        }
+    }
+
+    private List<Entry> entries() {
+        try (RecordingLog recordings = new RecordingLog(files.cluster().toFile(), false)) {
+            return List.copyOf(recordings.entries());
+        }
+    }
+
+    private static List<Entry> ofType(final List<Entry> entries, final int type) {
+        return entries.stream()
+                .filter(entry -> entry.isValid && entry.type == type)
+                .toList();
+    }
+
+    /** Atomically replaces {@code recording.log}. Its last term is left open. */
+    private void rewrite(final List<Entry> terms, final List<Entry> snapshots) throws IOException {
+        final Path staging = Files.createDirectories(files.cluster().resolve("recovering"));
+        final Path staged = staging.resolve(RecordingLog.RECORDING_LOG_FILE_NAME);
+        Files.deleteIfExists(staged);
+        try (RecordingLog recordings = new RecordingLog(staging.toFile(), true)) {
+            for (final Entry term : terms) {
+                recordings.appendTerm(
+                        term.recordingId, term.leadershipTermId, term.termBaseLogPosition, term.timestamp);
+            }
+            for (final Entry part : snapshots) {
+                recordings.appendSnapshot(
+                        part.recordingId,
+                        part.leadershipTermId,
+                        part.termBaseLogPosition,
+                        part.logPosition,
+                        part.timestamp,
+                        part.serviceId);
+            }
+            recordings.force(2);
+        }
+        Files.move(
+                staged, files.cluster().resolve(RecordingLog.RECORDING_LOG_FILE_NAME), StandardCopyOption.ATOMIC_MOVE);
+        Files.delete(staging);
+        DurableFiles.forceFolder(files.cluster());
+    }
+}

@@ -1,0 +1,28 @@
+package io.stowage.server.cluster.log;
+
+/**
+ * What a member finds of the replicated log when it starts.
+ *
+ * @param lastTerm the last leadership term in the log; {@link #NO_TERM} if there is none.
+ * @param end      the position at which the log ends.
+ * @param cause    why the log is not intact, for messages.
+ */
+public record LogState(Condition condition, long lastTerm, long end, String cause) {
+    public static final long NO_TERM = -1;
+
+    /** Members exchange the ordinals, so the order is fixed. */
+    public enum Condition {
+        /** The log has every entry that the member acknowledged. */
+        INTACT,
+        /** The log is consistent, but may lack its newest entries. */
+        INCOMPLETE,
+        /** The member had a log, but cannot continue with it. */
+        UNUSABLE,
+        /** The member is new, or its directory was wiped. */
+        EMPTY
+    }
+
+    static LogState unusable(final String cause) {
+        return new LogState(Condition.UNUSABLE, NO_TERM, 0, cause);
+    }
+}

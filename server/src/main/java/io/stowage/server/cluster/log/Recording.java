@@ -1,0 +1,159 @@
+package io.stowage.server.cluster.log;
+
+import io.aeron.archive.checksum.Checksum;
+import io.aeron.archive.checksum.Checksums;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.stowage.server.DurableFiles;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.agrona.BitUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The segment files of one recording in an archive that is not running.
+ *
+ * @param stop the stop position in the catalog; negative if the recording was still being written when its process ended.
+ */
+public record Recording(Path archive, long id, long start, long stop, int termLength, int segmentLength) {
+    /** The checksum that is recorded with each frame. */
+    public static final Checksum CHECKSUM = Checksums.crc32c();
+
+    private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
+    private static final int READ_BYTES = 256 << 10;
+
+    boolean isOpen() {
+        return stop < 0;
+    }
+
+    /** The position of the first missing or damaged frame at or after {@code from}, which must be the start of a frame. */
+    long validEnd(final long from) throws IOException {
+        final long limit = isOpen() ? Long.MAX_VALUE : stop;
+        final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
+        long position = Math.min(from, limit);
+        long before;
+        do {
+            before = position;
+            final UnsafeBuffer block = new UnsafeBuffer(bytes, 0, read(position, bytes));
+            int length;
+            while (position < limit && (length = frameLength(block, (int) (position - before), position)) > 0) {
+                position += length;
+            }
+        } while (position > before);
+        return position;
+    }
+
+    /** The aligned length of a frame; 0 if it is invalid or extends beyond the block. */
+    private int frameLength(final UnsafeBuffer block, final int offset, final long position) {
+        if (offset + HEADER > block.capacity()) {
+            return 0;
+        }
+        final int termOffset = (int) (position & (termLength - 1));
+        final int length = BitUtil.align(FrameDescriptor.frameLength(block, offset), FrameDescriptor.FRAME_ALIGNMENT);
+        if (length < HEADER
+                || length > termLength - termOffset
+                || block.getInt(offset + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN)
+                        != termOffset) {
+            return 0;
+        }
+        if (FrameDescriptor.isPaddingFrame(block, offset)) {
+            return length;
+        }
+        // The archive stores the checksum in place of the session ID.
+        final boolean isValid = offset + length <= block.capacity()
+                && CHECKSUM.compute(block.addressOffset(), offset + HEADER, length - HEADER)
+                        == FrameDescriptor.frameSessionId(block, offset);
+        return isValid ? length : 0;
+    }
+
+    /** The checksum of the first frame. */
+    int firstChecksum() throws IOException {
+        final ByteBuffer header = ByteBuffer.allocate(HEADER);
+        read(start, header);
+        return FrameDescriptor.frameSessionId(new UnsafeBuffer(header), 0);
+    }
+
+    /** How far beyond a position the files still hold anything but zeros, in bytes. */
+    long writtenBeyond(final long position) throws IOException {
+        final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
+        final ByteBuffer zeros = ByteBuffer.allocate(READ_BYTES);
+        long end = position;
+        for (final long base : segmentsFrom(position)) {
+            int length;
+            for (long at = Math.max(base, position);
+                    at < base + segmentLength && (length = read(at, bytes)) > 0;
+                    at += length) {
+                if (bytes.flip().mismatch(zeros.limit(length)) >= 0) {
+                    int last = length;
+                    while (bytes.get(last - 1) == 0) {
+                        last--;
+                    }
+                    end = at + last;
+                }
+            }
+        }
+        return end - position;
+    }
+
+    /** Durably erases everything from a position on, so that no old frame can reappear behind new ones. */
+    void truncate(final long position) throws IOException {
+        for (final long base : segmentsFrom(position)) {
+            if (base >= position) {
+                Files.delete(segment(base));
+                continue;
+            }
+            try (RandomAccessFile file = new RandomAccessFile(segment(base).toFile(), "rw")) {
+                file.setLength(position - base);
+                file.setLength(segmentLength);
+                file.getChannel().force(true);
+            }
+        }
+        DurableFiles.forceFolder(archive);
+    }
+
+    /** The file that holds a position. */
+    Path segment(final long position) {
+        return archive.resolve(id + "-" + segmentBase(position) + ".rec");
+    }
+
+    private long segmentBase(final long position) {
+        return AeronArchive.segmentFileBasePosition(start, position, termLength, segmentLength);
+    }
+
+    private long[] segmentsFrom(final long position) throws IOException {
+        final Pattern name = Pattern.compile(id + "-(\\d+)\\.rec");
+        try (Stream<Path> files = Files.list(archive)) {
+            return files.map(file -> name.matcher(file.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .mapToLong(found -> Long.parseLong(found.group(1)))
+                    .filter(base -> base >= segmentBase(position))
+                    .sorted()
+                    .toArray();
+        }
+    }
+
+    /** Fills the buffer, at most to the end of the segment, and returns the number of bytes read. */
+    private int read(final long position, final ByteBuffer bytes) throws IOException {
+        bytes.clear();
+        try (FileChannel file = FileChannel.open(segment(position))) {
+            file.position(position - segmentBase(position));
+            int count;
+            do {
+                count = file.read(bytes);
+            } while (count > 0);
+            return bytes.position();
+        } catch (final NoSuchFileException missing) {
+            return 0;
+        }
+    }
+}

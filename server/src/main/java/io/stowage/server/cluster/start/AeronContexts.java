@@ -1,0 +1,159 @@
+package io.stowage.server.cluster.start;
+
+import io.aeron.Aeron;
+import io.aeron.archive.Archive;
+import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.stowage.codecs.wire.DriverTime;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.ErrorRelay;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.log.LogFiles;
+import io.stowage.server.cluster.log.LogRetention;
+import io.stowage.server.cluster.log.RecordedLog;
+import io.stowage.server.cluster.log.Recording;
+import io.stowage.server.cluster.service.StowageService;
+import io.stowage.server.cluster.session.ArchiveAccess;
+import io.stowage.server.cluster.session.ClusterAuthenticator;
+import io.stowage.server.cluster.session.ClusterAuthorisation;
+import io.stowage.server.cluster.session.MemberCredentials;
+import io.stowage.server.journal.JournalDirectoryLock;
+import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.session.SessionShares;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.agrona.SemanticVersion;
+import org.agrona.concurrent.SystemEpochClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+/** Translates a member's settings into those of Aeron's archive, service container and consensus module. */
+final class AeronContexts {
+    /** Members whose engines decide by other rules have another major version, and refuse each other. */
+    private static final int RULES_VERSION = SemanticVersion.compose(4, 0, 0);
+
+    /**
+     * Aeron's levels of {@code fileSyncLevel}. What is written with each command is forced where the configuration says so; votes, terms
+     * and the list of recordings change so seldom that they always are: without them a member does not start after a loss of power.
+     */
+    private static final int FORCED = 1;
+
+    private static final int LEFT_TO_THE_KERNEL = 0;
+
+    /** On which the archive answers this process; the consensus module and the service hear only what is theirs. */
+    private static final int CONSENSUS_ARCHIVE_STREAM = AeronArchive.Configuration.controlResponseStreamId() + 100;
+
+    private static final int SERVICE_ARCHIVE_STREAM = CONSENSUS_ARCHIVE_STREAM + 1;
+
+    /** How often a member without a leader sends its log position; one that misses it waits for the next. */
+    private static final long ELECTION_STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private static final String MARK_DIRECTORY = "marks";
+
+    private final ClusterMemberContext ctx;
+    private final MemberEndpoints.Member me;
+    private final LogFiles files;
+    private final JournalDirectoryLock lock;
+    private final ArchiveAccess archiveAccess;
+
+    AeronContexts(final ClusterMemberContext ctx, final JournalDirectoryLock lock) {
+        this.ctx = ctx;
+        this.me = ctx.members().member(ctx.memberId());
+        this.files = new LogFiles(ctx.directory());
+        this.lock = lock;
+        this.archiveAccess = new ArchiveAccess(ctx.sessions(), this::isArchiveOpenToReaders);
+    }
+
+    AeronArchive.Context ownArchive() {
+        return RecordedLog.localContext(ctx.media().aeronDirectoryName()).credentialsSupplier(archiveAccess.own());
+    }
+
+    /** Members of version 0.1, and those whose secrets have none for members, cannot prove themselves to an archive, and have to read it to catch up. */
+    private boolean isArchiveOpenToReaders() {
+        return lock.mark().level() < RulesLevel.V0_2 || !ctx.canProveItself();
+    }
+
+    Archive.Context archive(final ErrorRelay errors) {
+        return new Archive.Context()
+                .aeronDirectoryName(ctx.media().aeronDirectoryName())
+                .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
+                .archiveDir(files.archive().toFile())
+                .markFileDir(markFiles())
+                .controlChannel("aeron:udp?endpoint=" + me.archive())
+                .authenticatorSupplier(
+                        () -> archiveAccess.authenticator(ctx.clusterId(), ctx.rulesHash(), ctx.sessions()))
+                .authorisationServiceSupplier(() -> archiveAccess)
+                .archiveClientContext(new AeronArchive.Context()
+                        .errorHandler(errors)
+                        .credentialsSupplier(new MemberCredentials(ctx.clusterId(), ctx.memberId(), ctx.sessions())))
+                .replicationChannel("aeron:udp?endpoint=" + me.host() + ":0")
+                .recordingEventsEnabled(false)
+                .threadingMode(ArchiveThreadingMode.SHARED)
+                .idleStrategySupplier(ctx.idleStrategySupplier())
+                .segmentFileLength(ctx.log().segmentBytes())
+                .fileSyncLevel(ctx.syncLevel() == SyncLevel.BATCH ? FORCED : LEFT_TO_THE_KERNEL)
+                .catalogFileSyncLevel(FORCED)
+                .recordChecksum(Recording.CHECKSUM)
+                .lowStorageSpaceThreshold(LogRetention.ARCHIVE_MIN_FREE_BYTES);
+    }
+
+    ClusteredServiceContainer.Context container(final Aeron client, final StowageService service) {
+        return new ClusteredServiceContainer.Context()
+                .aeron(client)
+                .ownsAeronClient(true)
+                .aeronDirectoryName(ctx.media().aeronDirectoryName())
+                .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
+                .clusterDir(files.cluster().toFile())
+                .markFileDir(markFiles())
+                .archiveContext(ownArchive().controlResponseStreamId(SERVICE_ARCHIVE_STREAM))
+                .clusteredService(service)
+                .isRespondingService(false)
+                .appVersion(RULES_VERSION)
+                .idleStrategySupplier(ctx.idleStrategySupplier());
+    }
+
+    ConsensusModule.Context consensus(final BooleanSupplier hasState) {
+        final UUID clusterId = ctx.clusterId();
+        final boolean isLocal = ctx.members().areLoopback();
+        return new ConsensusModule.Context()
+                .aeronDirectoryName(ctx.media().aeronDirectoryName())
+                .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
+                .clusterDir(files.cluster().toFile())
+                .markFileDir(markFiles())
+                .archiveContext(ownArchive().controlResponseStreamId(CONSENSUS_ARCHIVE_STREAM))
+                .clusterMemberId(ctx.memberId())
+                .clusterMembers(ctx.members().clusterMembers())
+                .ingressChannel("aeron:udp")
+                .egressChannel("aeron:udp?term-length=64k")
+                .logChannel("aeron:udp?term-length=" + ctx.log().termLength())
+                .replicationChannel("aeron:udp?endpoint=" + me.host() + ":0")
+                .fileSyncLevel(FORCED)
+                .clusterClock(new SlewingClock(SystemEpochClock.INSTANCE, SystemNanoClock.INSTANCE))
+                .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
+                .maxConcurrentSessions(SessionShares.atMost(ctx.sessions().maxSessions())
+                        + ctx.members().size()
+                        + ClusterAuthenticator.SPARE_HANDSHAKES)
+                .sessionTimeoutNs(ctx.sessions().sessionTimeoutNs())
+                .leaderHeartbeatTimeoutNs(ctx.elections().electionTimeoutNs())
+                .leaderHeartbeatIntervalNs(ctx.elections().heartbeatIntervalNs())
+                // The backoff replaces this value. Should Aeron ever ignore that, failover is slow but still possible.
+                .electionTimeoutNs(ctx.elections().longestCandidateTimeoutNs())
+                .electionStatusIntervalNs(ELECTION_STATUS_INTERVAL_NS)
+                .startupCanvassTimeoutNs(ctx.elections().startupCanvassTimeoutNs())
+                .authenticatorSupplier(
+                        () -> new ClusterAuthenticator(clusterId, ctx.rulesHash(), ctx.sessions(), isLocal, hasState))
+                .authorisationServiceSupplier(ClusterAuthorisation::new)
+                .appVersion(RULES_VERSION)
+                .idleStrategySupplier(ctx.idleStrategySupplier());
+    }
+
+    private File markFiles() {
+        return Path.of(ctx.media().aeronDirectoryName(), MARK_DIRECTORY).toFile();
+    }
+}

@@ -1,0 +1,163 @@
+package io.stowage.server.cluster;
+
+import static io.stowage.server.cluster.MemberDirectories.awaitCaughtUp;
+import static io.stowage.server.cluster.MemberDirectories.createPool;
+import static io.stowage.server.cluster.MemberDirectories.failureOf;
+import static io.stowage.server.cluster.MemberDirectories.pools;
+import static io.stowage.server.cluster.MemberDirectories.snapshot;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aeron.cluster.NodeStateFile;
+import io.stowage.server.admin.AdminSettings;
+import io.stowage.server.session.Secrets;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.agrona.IoUtil;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Members that start with an empty, outdated or foreign data directory. */
+@Tag("slow")
+@Timeout(600)
+class MemberJoinTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldNotLetAWipedMemberElectOneThatIsBehind() throws IOException {
+        try (TestCluster cluster = start()) {
+            cluster.stop(2);
+            createPool(cluster, "acknowledged");
+            cluster.stop(0);
+            cluster.stop(1);
+            IoUtil.delete(cluster.directoryOf(1).toFile(), false);
+
+            final ClusterMember wiped =
+                    cluster.start(1, cluster.context(1).admin(new AdminSettings("127.0.0.1", 0, "test")));
+            final ClusterMember behind = cluster.start(2);
+            cluster.await(
+                    () -> behind.isLeader() || readiness(wiped).contains("a leader that 2 other members confirm"),
+                    "the wiped member does not say what it waits for");
+            cluster.start(0);
+
+            assertThat(pools(cluster)).contains("acknowledged");
+            awaitCaughtUp(cluster, 1, 2);
+            assertThat(votedTerm(cluster, 1))
+                    .as("the term in which it will not vote again")
+                    .isPositive();
+            cluster.stop(0);
+            assertThat(pools(cluster)).contains("acknowledged");
+        }
+    }
+
+    @Test
+    void shouldFetchTheStateIfAPartOfTheDirectoryIsGone() {
+        try (TestCluster cluster = start()) {
+            final int follower = (cluster.awaitLeader().memberId() + 1) % 3;
+            snapshot(cluster, 0, 1, 2);
+            for (final String part : List.of("archive/0-0.rec", "archive", "cluster")) {
+                cluster.stop(follower);
+                IoUtil.delete(cluster.directoryOf(follower).resolve(part).toFile(), false);
+                createPool(cluster, "pool-" + UUID.randomUUID().toString().substring(0, 8));
+
+                cluster.start(follower);
+
+                awaitCaughtUp(cluster, follower);
+            }
+        }
+    }
+
+    @Test
+    void shouldRefuseToStartBesideATwin() {
+        try (TestCluster cluster = start()) {
+            final ClusterMemberContext twin = cluster.context(2).directory(directory.resolve("twin"));
+            twin.members(twin.members().toString().replace("2=localhost", "2=127.0.0.2"));
+
+            assertThat(failureOf(cluster, twin)).contains("member 2 is already running at 127.0.0.1");
+            assertThat(directory.resolve("twin/cluster")).doesNotExist();
+            createPool(cluster, "later");
+            awaitCaughtUp(cluster, 2);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldIgnoreAndStopAMemberOfAnEarlierCluster(final boolean hasSameUuid) {
+        try (TestCluster cluster = new TestCluster(directory, 3, Secrets.NONE)) {
+            final IntFunction<ClusterMemberContext> earlier = id -> cluster.context(id)
+                    .directory(directory.resolve("earlier-" + id))
+                    .clusterId(hasSameUuid ? TestCluster.CLUSTER : new UUID(9, 9));
+            // Two runs, so that its log has a later term than the true members'.
+            for (int run = 0; run < 2; run++) {
+                IntStream.range(0, 3).forEach(id -> cluster.start(id, earlier.apply(id)));
+                createPool(cluster, "foreign-" + run);
+                awaitCaughtUp(cluster, 0, 1, 2);
+                stopOnceIdentified(cluster);
+            }
+            cluster.startAll();
+            createPool(cluster, "ours");
+            awaitCaughtUp(cluster, 0, 1, 2);
+            stopOnceIdentified(cluster);
+
+            try (ClusterMember foreign = ClusterMember.launch(earlier.apply(2))) {
+                cluster.start(0);
+                cluster.start(1);
+
+                // It keeps sending until it is closed.
+                assertThat(pools(cluster)).containsExactly("default", "ours");
+                cluster.await(() -> foreign.failure() != null, "the foreign member keeps running");
+                assertThat(foreign.failure())
+                        .hasMessageContainingAll(
+                                "a majority of the members belongs to",
+                                hasSameUuid ? "same UUID" : TestCluster.CLUSTER.toString());
+            }
+        }
+    }
+
+    private TestCluster start() {
+        final TestCluster cluster = new TestCluster(directory, 3, Secrets.NONE).startAll();
+        createPool(cluster, "first");
+        awaitCaughtUp(cluster, 0, 1, 2);
+        return cluster;
+    }
+
+    /** A new cluster's members record its identity shortly after the first entry is committed. */
+    private static void stopOnceIdentified(final TestCluster cluster) {
+        for (int id = 0; id < 3; id++) {
+            final Path file = cluster.member(id).context().directory().resolve("cluster/identity");
+            cluster.await(() -> !Assertions.contentOf(file.toFile()).contains("origin 00000000"), "no identity");
+        }
+        IntStream.range(0, 3).forEach(cluster::stop);
+    }
+
+    private static long votedTerm(final TestCluster cluster, final int member) throws IOException {
+        try (NodeStateFile votes =
+                new NodeStateFile(cluster.directoryOf(member).resolve("cluster").toFile(), false, 0)) {
+            return votes.candidateTerm().candidateTermId();
+        }
+    }
+
+    private static String readiness(final ClusterMember member) {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            return http.sendAsync(
+                            HttpRequest.newBuilder(URI.create(member.adminUrl() + "/readyz"))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString())
+                    .join()
+                    .body();
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.stowage.server.cluster.join;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.codecs.BackupQueryDecoder;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.codecs.RequestVoteDecoder;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.log.LogState;
+import io.stowage.server.cluster.members.ListedHosts;
+import io.stowage.server.cluster.members.MemberNames;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.UUID;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+class ConsensusFilterTest {
+    private static final MemberEndpoints MEMBERS =
+            MemberEndpoints.parse("0=127.0.0.1:5710,1=127.0.0.1:5720,2=127.0.0.1:5730");
+    private static final int PORT = 5711;
+    private static final int LENGTH = 96;
+    private static final UUID CLUSTER = new UUID(1, 2);
+    private static final ClusterIdentity OURS = new ClusterIdentity(CLUSTER, 7, 11);
+
+    private final ConsensusFilter filter = filterOf(OURS);
+
+    @Test
+    void shouldAcceptVotesOnlyFromItsOwnCluster() {
+        assertThat(acceptsVoteFrom(OURS)).isTrue();
+        assertThat(acceptsVoteFrom(new ClusterIdentity(CLUSTER, 7, 0))).isTrue();
+        assertThat(acceptsVoteFrom(new ClusterIdentity(CLUSTER, 7, 12))).isFalse();
+        assertThat(acceptsVoteFrom(new ClusterIdentity(CLUSTER, 0, 0))).isFalse();
+        assertThat(acceptsVoteFrom(new ClusterIdentity(new UUID(1, 3), 7, 11))).isFalse();
+    }
+
+    @Test
+    void shouldAcceptUntaggedVotesOnlyBelowFeatureLevel5AndBackupsAlways() {
+        filter.onFeatureLevel(RulesLevel.V0_4);
+        assertThat(filter.accepts(PORT, frame(RequestVoteDecoder.TEMPLATE_ID), LENGTH))
+                .isTrue();
+
+        filter.onFeatureLevel(RulesLevel.V0_5);
+        assertThat(filter.accepts(PORT, frame(RequestVoteDecoder.TEMPLATE_ID), LENGTH))
+                .isFalse();
+        assertThat(filter.accepts(PORT, frame(BackupQueryDecoder.TEMPLATE_ID), LENGTH))
+                .isTrue();
+    }
+
+    @Test
+    void shouldIgnoreTruncatedQueriesAndSurviveDamagedOnes() {
+        final byte[] query = new PeerMessage(false, 42, stateOf(OURS).get(), new ListedHosts(3, Map.of(1, "beta")), "")
+                .encode()
+                .array();
+        final InetSocketAddress source = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+
+        assertThat(filter.reply(PORT, new UnsafeBuffer(query), query.length, source))
+                .isNotNull();
+        for (int at = 0; at < query.length; at++) {
+            assertThat(filter.reply(PORT, new UnsafeBuffer(query), at, source)).isNull();
+            final byte[] damaged = query.clone();
+            damaged[at] = (byte) ~damaged[at];
+            final ByteBuffer reply = filter.reply(PORT, new UnsafeBuffer(damaged), damaged.length, source);
+            if (reply != null) {
+                assertThat(filter.reply(PORT, new UnsafeBuffer(reply), reply.limit(), source))
+                        .as("a reply to a reply")
+                        .isNull();
+            }
+        }
+    }
+
+    private boolean acceptsVoteFrom(final ClusterIdentity sender) {
+        final UnsafeBuffer frame = frame(RequestVoteDecoder.TEMPLATE_ID);
+        filterOf(sender).onSend(frame.byteBuffer());
+        return filter.accepts(PORT, frame, LENGTH);
+    }
+
+    private static UnsafeBuffer frame(final int template) {
+        final DataHeaderFlyweight frame = new DataHeaderFlyweight(ByteBuffer.allocateDirect(LENGTH));
+        frame.streamId(ConsensusModule.Configuration.consensusStreamId())
+                .headerType(DataHeaderFlyweight.HDR_TYPE_DATA)
+                .frameLength(LENGTH);
+        new MessageHeaderEncoder()
+                .wrap(frame, DataHeaderFlyweight.HEADER_LENGTH)
+                .templateId(template);
+        return frame;
+    }
+
+    private static ConsensusFilter filterOf(final ClusterIdentity identity) {
+        return new ConsensusFilter(MEMBERS, stateOf(identity), new MemberNames(MEMBERS, ListedHosts.NONE));
+    }
+
+    private static OwnState stateOf(final ClusterIdentity identity) {
+        return new OwnState(0, identity, new LogState(LogState.Condition.INTACT, 1, 0, ""), 1);
+    }
+}

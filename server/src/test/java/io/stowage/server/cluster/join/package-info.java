@@ -1,0 +1,4 @@
+@NullMarked
+package io.stowage.server.cluster.join;
+
+import org.jspecify.annotations.NullMarked;
