@@ -127,8 +127,9 @@ if(BUILD_TESTING)
   target_compile_options(chunk_puppet PRIVATE ${strict})
 
   if(OpenSSL_FOUND)
-    add_stowage_test(extent_manager_test test/extent_index_test.cpp test/extent_manager_client_test.cpp test/fake_tls_server.cpp)
-    target_link_libraries(extent_manager_test PRIVATE stowage_extent_manager OpenSSL::SSL)
+    add_stowage_test(extent_manager_test test/extent_index_test.cpp test/extent_manager_client_test.cpp test/fake_names.cpp
+                     test/fake_tls_server.cpp)
+    target_link_libraries(extent_manager_test PRIVATE stowage_extent_manager OpenSSL::SSL ${CMAKE_DL_LIBS})
 
     add_executable(puppet test/puppet.cpp)
     target_link_libraries(puppet PRIVATE stowage_extent_manager)

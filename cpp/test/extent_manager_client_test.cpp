@@ -1,6 +1,7 @@
 // The session over TLS, and bad input. The rules of the protocol are compared with those of the Java SDK: see puppet.cpp.
 
 #include "check.hpp"
+#include "fake_names.hpp"
 #include "fake_tls_server.hpp"
 
 #include <stowage/extent_manager_client.hpp>
@@ -117,6 +118,14 @@ TEST(ExtentManagerClient, VerifiesAnAddressOrAName) {
         EXPECT_TRUE(rig.opens());
         EXPECT_TRUE(rig.troubles.empty());
     }
+}
+
+TEST(ExtentManagerClient, LooksUpEveryMemberBeforeAFailover) {
+    Rig rig;
+    fake_names::answer("standby.test", "127.0.0.1");
+    rig.context.server = rig.server.endpoint() + "," + rig.server.endpoint("standby.test");
+    EXPECT_TRUE(rig.opens());
+    EXPECT_TRUE(rig.await([] { return fake_names::questions("standby.test") > 0; }));
 }
 
 TEST(ExtentManagerClient, SaysWhatIsWrongWithTheServersCertificate) {

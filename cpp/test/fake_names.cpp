@@ -13,7 +13,7 @@ namespace {
 struct Service {
     std::mutex mutex;
     std::condition_variable changed;
-    std::map<std::string, std::string> addresses;
+    std::map<std::string, std::string> addresses{{"localhost", "127.0.0.1"}};
     std::map<std::string, int> questions;
 };
 

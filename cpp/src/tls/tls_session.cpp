@@ -116,6 +116,8 @@ void TlsSession::beginRound() {
     addresses_.clear();
     for (std::size_t i = 1; i <= members_.size(); i++) {
         round_.push_back((member_ + i) % members_.size());
+        // Also those that this round will not need: DNS may be down at the next failover.
+        lookUp(members_[round_.back()]);
     }
     tryNext();
 }

@@ -24,7 +24,7 @@ final class Lookup {
     private static final long IDLE_THREAD_SECONDS = 3;
 
     /** A thread for each open question, so that a name which hangs holds up no other. */
-    private static final Executor THREADS = new ThreadPoolExecutor(
+    static final Executor THREADS = new ThreadPoolExecutor(
             0,
             Integer.MAX_VALUE,
             IDLE_THREAD_SECONDS,
@@ -32,8 +32,6 @@ final class Lookup {
             new SynchronousQueue<>(),
             Thread.ofPlatform().daemon().name("stowage-lookup").factory());
 
-    private static final Map<InetSocketAddress, Question<InetSocketAddress>> ADDRESSES = new ConcurrentHashMap<>();
-    private static final Map<InetSocketAddress, InetSocketAddress> LAST_KNOWN = new ConcurrentHashMap<>();
     private static final Map<String, Question<String>> RESPONSE_CHANNELS = new ConcurrentHashMap<>();
 
     private record Question<T>(Future<T> answer, long askedNs) {
@@ -54,12 +52,7 @@ final class Lookup {
      * each use, and a host that has moved is found.
      */
     static Future<InetSocketAddress> address(final InetSocketAddress name) {
-        if (isAddress(name.getHostString())) {
-            return CompletableFuture.completedFuture(new InetSocketAddress(name.getHostString(), name.getPort()));
-        }
-        final Future<InetSocketAddress> answer = ask(ADDRESSES, name, () -> resolve(name));
-        final InetSocketAddress known = LAST_KNOWN.get(name);
-        return known == null ? answer : CompletableFuture.completedFuture(known);
+        return AddressCache.shared().socketAddressAsync(name.getHostString(), name.getPort());
     }
 
     /** Starts to look up a name that will be needed. */
@@ -98,16 +91,7 @@ final class Lookup {
                 .answer();
     }
 
-    /** The last address stays where the name service fails: its outage must not keep chunks from a server that runs. */
-    private static InetSocketAddress resolve(final InetSocketAddress name) {
-        final InetSocketAddress address = new InetSocketAddress(name.getHostString(), name.getPort());
-        if (!address.isUnresolved()) {
-            LAST_KNOWN.put(name, address);
-        }
-        return address;
-    }
-
-    private static boolean isAddress(final String host) {
+    static boolean isAddress(final String host) {
         // Spares most names the exception.
         if (host.isEmpty() || (host.indexOf(':') < 0 && !Character.isDigit(host.charAt(0)))) {
             return false;

@@ -76,6 +76,7 @@ public final class OwnDriver implements AutoCloseable {
         final MediaDriver.Context context = new MediaDriver.Context()
                 .aeronDirectoryName(directory.toString())
                 .dirDeleteOnShutdown(true)
+                .nameResolver(AddressCache.shared())
                 .threadingMode(ThreadingMode.SHARED)
                 .termBufferSparseFile(true);
         if (System.getProperty(Configuration.COUNTERS_VALUES_BUFFER_LENGTH_PROP_NAME) == null) {

@@ -6,6 +6,7 @@ import io.stowage.codecs.wire.HostPort;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.util.List;
 
 /** Finds the channel on which replies can reach this client. */
 final class ResponseChannel {
@@ -51,8 +52,12 @@ final class ResponseChannel {
 
     /** All members answer on one channel; it faces the first whose name is known, as any may be away. */
     private static String forCluster(final String channel) {
-        for (final ClusterMembers.Member member : ClusterMembers.parse(channel).members()) {
-            final InetSocketAddress address = new InetSocketAddress(HostPort.unbracketed(member.host()), member.port());
+        final List<ClusterMembers.Member> members =
+                ClusterMembers.parse(channel).members();
+        // All look-ups start now and run in parallel: the media driver needs every name next.
+        members.forEach(member -> AddressCache.shared().address(member.host(), 0));
+        for (final ClusterMembers.Member member : members) {
+            final InetSocketAddress address = AddressCache.shared().socketAddress(member.host(), member.port());
             if (!address.isUnresolved()) {
                 return facing(address);
             }
@@ -61,7 +66,7 @@ final class ResponseChannel {
     }
 
     private static InetSocketAddress serverAddress(final String host, final int port) {
-        final InetSocketAddress server = new InetSocketAddress(host, port);
+        final InetSocketAddress server = AddressCache.shared().socketAddress(host, port);
         if (server.isUnresolved()) {
             throw new StowageException("the host name '" + host + "' cannot be resolved; check it, or use an address");
         }

@@ -1,5 +1,6 @@
 package io.stowage.server.admin;
 
+import io.stowage.client.AddressCache;
 import io.stowage.server.http.Route;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -33,7 +34,7 @@ public record AdminSettings(
     }
 
     InetSocketAddress address() {
-        return new InetSocketAddress(host, port);
+        return AddressCache.shared().socketAddress(host, port);
     }
 
     @Override

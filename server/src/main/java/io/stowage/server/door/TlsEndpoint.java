@@ -1,5 +1,6 @@
 package io.stowage.server.door;
 
+import io.stowage.client.AddressCache;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.ServerException;
@@ -51,7 +52,7 @@ public record TlsEndpoint(String host, int port) {
      * @throws ServerException if it leads nowhere.
      */
     public InetSocketAddress address() {
-        final InetSocketAddress address = new InetSocketAddress(host, port);
+        final InetSocketAddress address = AddressCache.shared().socketAddress(host, port);
         if (address.isUnresolved()) {
             throw new ServerException(
                     "cannot listen for TLS on '" + host + "': there is no such host; use an address of this machine");

@@ -33,6 +33,16 @@ final class HostsFile implements NameResolverAgent {
     /** Where a name leads from now on. */
     synchronized void point(final String name, final String address) {
         addresses.put(name, address);
+        write();
+    }
+
+    /** Look-ups of the name fail from now on. */
+    synchronized void remove(final String name) {
+        addresses.remove(name);
+        write();
+    }
+
+    private void write() {
         final Path next = file.resolveSibling(file.getFileName() + ".next");
         try {
             Files.writeString(

@@ -1,11 +1,12 @@
 package io.stowage.server.cluster.members;
 
-import io.aeron.driver.DefaultNameResolver;
 import io.aeron.driver.NameResolverAgent;
+import io.stowage.client.AddressCache;
 import io.stowage.server.cluster.MemberEndpoints;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe: the driver asks, the service tells.
  */
 public final class MemberNames implements NameResolverAgent {
+    /** Well below any election timeout. */
+    private static final long RUNNING_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final MemberEndpoints members;
+    private volatile long lookupTimeoutNs = Long.MAX_VALUE;
     private volatile ListedHosts list = ListedHosts.NONE;
     private volatile Map<String, String> hosts = Map.of();
 
@@ -53,7 +58,12 @@ public final class MemberNames implements NameResolverAgent {
         return true;
     }
 
-    /** Address of a member; null where its host is not known at the moment. */
+    /** From now on the first look-up of a name, such as one from a new member list, is waited for only briefly. */
+    void limitWaiting() {
+        lookupTimeoutNs = RUNNING_TIMEOUT_NS;
+    }
+
+    /** The last known address of a member; null if its host has never resolved. */
     @Nullable
     public InetAddress address(final int member) {
         return resolve(members.member(member).host(), "", true);
@@ -61,6 +71,7 @@ public final class MemberNames implements NameResolverAgent {
 
     @Override
     public @Nullable InetAddress resolve(final String name, final String uriParamName, final boolean isReResolution) {
-        return DefaultNameResolver.INSTANCE.resolve(hosts.getOrDefault(name, name), uriParamName, isReResolution);
+        final String host = hosts.getOrDefault(name, name);
+        return AddressCache.shared().address(host, AddressCache.needsDns(host) ? lookupTimeoutNs : Long.MAX_VALUE);
     }
 }

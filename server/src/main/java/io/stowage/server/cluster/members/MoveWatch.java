@@ -96,7 +96,7 @@ public final class MoveWatch implements AutoCloseable {
         final String obstacle = hasMoved() ? obstacle() : NOTHING_TO_DO;
         if (obstacle != null) {
             report(obstacle);
-        } else if (task.pause(LINGER_MS)) {
+        } else if (task.pause(LINGER_MS) && hasMoved()) {
             task.end();
             go();
         }

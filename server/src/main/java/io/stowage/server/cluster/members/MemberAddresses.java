@@ -1,0 +1,153 @@
+package io.stowage.server.cluster.members;
+
+import io.stowage.client.AddressCache;
+import io.stowage.server.DurableFiles;
+import io.stowage.server.PeriodicTask;
+import io.stowage.server.admin.AdminSettings;
+import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.door.TlsEndpoint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the addresses of the members' names current, logs DNS failures, and stores the addresses for a restart during a DNS outage. The file
+ * {@code cluster/member-addresses} has a name and an address on each line.
+ */
+public final class MemberAddresses implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(MemberAddresses.class);
+    private static final String FILE = "member-addresses";
+    private static final long INTERVAL_MS = 1_000;
+
+    /** A starting member prefers a fresh answer: another member may have moved while it was down. */
+    private static final long STARTUP_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final ClusterMemberContext ctx;
+    private final MemberNames names;
+    private final AddressCache cache;
+    private final Path directory;
+    private final Set<String> failing = new HashSet<>();
+    private final PeriodicTask task = new PeriodicTask(
+            "stowage-addresses",
+            INTERVAL_MS,
+            this::refresh,
+            error -> LOGGER.warn("the members' addresses were not refreshed: {}", error.toString()));
+    private Map<String, InetAddress> stored;
+    private boolean hasWriteFailed;
+
+    MemberAddresses(final ClusterMemberContext ctx, final MemberNames names, final AddressCache cache) {
+        this.ctx = ctx;
+        this.names = names;
+        this.cache = cache;
+        this.directory = ctx.directory().resolve("cluster");
+        this.stored = read(directory.resolve(FILE));
+        final Set<String> hosts = hosts();
+        hosts.forEach(host -> cache.address(host, 0));
+        for (final String host : hosts) {
+            final InetAddress last = stored.get(host);
+            if (cache.address(host, last == null ? Long.MAX_VALUE : STARTUP_WAIT_NS) == null && last != null) {
+                cache.seed(host, last);
+            }
+        }
+        names.limitWaiting();
+        refresh();
+    }
+
+    /** Resolves all names on this thread, so that the media driver never has to wait for one. Call it before any of them is used. */
+    public static MemberAddresses start(final ClusterMemberContext ctx, final MemberNames names) {
+        final MemberAddresses addresses = new MemberAddresses(ctx, names, AddressCache.shared());
+        addresses.task.start();
+        return addresses;
+    }
+
+    private Set<String> hosts() {
+        final Set<String> hosts = new TreeSet<>();
+        ctx.members().ids().forEach(member -> hosts.add(names.host(member)));
+        final TlsEndpoint tls = ctx.tlsEndpoint();
+        if (tls != null) {
+            hosts.add(tls.host());
+            // The listener connects to its own member by the configured name.
+            hosts.add(ctx.members().member(ctx.memberId()).host());
+        }
+        final AdminSettings admin = ctx.admin();
+        if (admin != null) {
+            hosts.add(admin.host());
+        }
+        hosts.removeIf(host -> !AddressCache.needsDns(host));
+        return hosts;
+    }
+
+    void refresh() {
+        final Map<String, InetAddress> known = new TreeMap<>();
+        for (final String host : hosts()) {
+            final InetAddress address = cache.address(host, 0);
+            if (address != null) {
+                known.put(host, address);
+            }
+            if (!cache.isFailing(host)) {
+                if (failing.remove(host)) {
+                    LOGGER.info("DNS resolves {} again", host);
+                }
+            } else if (failing.add(host)) {
+                LOGGER.warn(
+                        "the DNS lookup of {} fails or hangs, {}; check the name server and /etc/hosts",
+                        host,
+                        address == null
+                                ? "and no earlier address is known"
+                                : "so this member uses the last known address, " + address.getHostAddress());
+            }
+        }
+        // A member that has not joined yet must stay empty.
+        if (!known.equals(stored) && Files.isDirectory(directory)) {
+            write(known);
+        }
+    }
+
+    private void write(final Map<String, InetAddress> known) {
+        final StringBuilder text = new StringBuilder();
+        known.forEach((host, address) ->
+                text.append(host).append(' ').append(address.getHostAddress()).append('\n'));
+        try {
+            DurableFiles.replace(directory.resolve(FILE), text);
+            stored = known;
+            hasWriteFailed = false;
+        } catch (final IOException e) {
+            if (!hasWriteFailed) {
+                LOGGER.warn(
+                        "{} cannot be written, so a restart may need DNS: {}", directory.resolve(FILE), e.toString());
+            }
+            hasWriteFailed = true;
+        }
+    }
+
+    private static Map<String, InetAddress> read(final Path file) {
+        final Map<String, InetAddress> addresses = new TreeMap<>();
+        try {
+            if (Files.exists(file)) {
+                for (final String line : Files.readAllLines(file)) {
+                    final int space = line.indexOf(' ');
+                    addresses.put(
+                            line.substring(0, Math.max(0, space)), InetAddress.ofLiteral(line.substring(space + 1)));
+                }
+            }
+            return addresses;
+        } catch (final IOException | IllegalArgumentException e) {
+            LOGGER.warn("{} cannot be read, so this start needs DNS: {}", file, e.toString());
+            return Map.of();
+        }
+    }
+
+    @Override
+    public void close() {
+        task.close(INTERVAL_MS);
+    }
+}

@@ -1,0 +1,61 @@
+package io.stowage.server.cluster.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.AddressCache;
+import io.stowage.server.cluster.ClusterMemberContext;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MemberAddressesTest {
+    private static final InetAddress FIRST = InetAddress.ofLiteral("127.0.0.2");
+    private static final InetAddress MOVED = InetAddress.ofLiteral("::1");
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldStartWithTheNewestStoredAddressWhileDnsFails() throws IOException {
+        Files.createDirectory(directory.resolve("cluster"));
+
+        assertThat(startWithAnswer(FIRST)).isEqualTo(FIRST);
+        assertThat(startWithAnswer(null)).isEqualTo(FIRST);
+        assertThat(startWithAnswer(MOVED)).isEqualTo(MOVED);
+        assertThat(startWithAnswer(null)).isEqualTo(MOVED);
+    }
+
+    @Test
+    void shouldReplaceADamagedFile() throws IOException {
+        Files.writeString(
+                Files.createDirectory(directory.resolve("cluster")).resolve("member-addresses"), "alpha.te\0\0");
+
+        assertThat(startWithAnswer(null)).isNull();
+        assertThat(startWithAnswer(FIRST)).isEqualTo(FIRST);
+        assertThat(startWithAnswer(null)).isEqualTo(FIRST);
+    }
+
+    @Test
+    void shouldLeaveAnEmptyMemberEmpty() {
+        assertThat(startWithAnswer(FIRST)).isEqualTo(FIRST);
+
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    private @Nullable InetAddress startWithAnswer(final @Nullable InetAddress answer) {
+        final ClusterMemberContext ctx = new ClusterMemberContext()
+                .directory(directory)
+                .members("0=alpha.test:5710")
+                .memberId(0);
+        final AddressCache cache = new AddressCache((name, parameter, isAgain) -> answer, () -> 0);
+        // Awaited here, so that the startup timeout plays no part.
+        cache.address("alpha.test", TimeUnit.MINUTES.toNanos(1));
+        new MemberAddresses(ctx, new MemberNames(ctx.members(), ListedHosts.NONE), cache).close();
+        return cache.address("alpha.test", 0);
+    }
+}
