@@ -106,8 +106,10 @@ public final class MemberAddresses implements AutoCloseable {
                                 : "so this member uses the last known address, " + address.getHostAddress());
             }
         }
-        // A member that has not joined yet must stay empty.
-        if (!known.equals(stored) && Files.isDirectory(directory)) {
+        // A member that has not joined yet must stay empty, and joining may replace the directory.
+        if (!known.isEmpty()
+                && Files.isDirectory(directory)
+                && !(known.equals(stored) && Files.exists(directory.resolve(FILE)))) {
             write(known);
         }
     }

@@ -38,6 +38,7 @@ import io.stowage.server.cluster.leadership.MemberCore;
 import io.stowage.server.cluster.log.ClusterSnapshotSchedule;
 import io.stowage.server.cluster.log.LogRetention;
 import io.stowage.server.cluster.members.LeaderWatch;
+import io.stowage.server.cluster.members.MemberAddresses;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.cluster.members.MemberNames;
 import io.stowage.server.cluster.members.MembersQuery;
@@ -104,6 +105,7 @@ public final class MemberAssembly implements AutoCloseable {
         this.lock = host.openDirectory();
         this.contexts = new AeronContexts(ctx, lock);
         this.names = new MemberNames(ctx.members(), MemberListFile.read(ctx.directory()));
+        host.keep(MemberAddresses.start(ctx, names));
         this.moves = new MoveWatch(ctx, names, directory(CLUSTER), this::isLeader, this::onMoved);
         final HostStatus status = host.status();
         status.cluster(ctx.clusterId());
