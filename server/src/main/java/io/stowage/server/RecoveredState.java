@@ -8,7 +8,9 @@ import io.stowage.server.admin.HostStatus;
 import io.stowage.server.ingress.RequestBatch;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
+import io.stowage.server.journal.JournalDurability;
 import io.stowage.server.journal.JournalReader;
+import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.replay.ReplayProgress;
 import io.stowage.server.snapshot.SnapshotMaker;
@@ -81,7 +83,7 @@ record RecoveredState(
             final boolean canRaiseIds = level >= RulesLevel.V0_3;
             if (isCopy && canRaiseIds) {
                 LOGGER.info(
-                        "{} is a copy: chunks that joined since it was made keep their ids, and new chunks get higher ids",
+                        "{} is a copy, or may have lost commands: chunks that it does not know keep their ids, and new chunks get higher ids",
                         ctx.directory());
                 entries.addRaiseChunkIds(batch, firstNewChunk(ctx, engine));
             } else if (isCopy) {
@@ -93,6 +95,10 @@ record RecoveredState(
             engine.levelHeldBy(ctx.upgradePolicy() == UpgradePolicy.HOLD ? Long.MIN_VALUE : 0);
             entries.addAllSessionsClosed(batch);
             log.process(batch, ReplySink.NONE, ctx.nanoClock().nanoTime());
+            if (ctx.journal().syncLevel() == SyncLevel.PROCESS) {
+                // The mark must not get ahead of the cluster's identity and the raised chunk ids.
+                JournalDurability.force(ctx.directory(), journal.recovery().position());
+            }
             journal.lock().cluster(high, low);
             if (!isCopy || canRaiseIds) {
                 journal.lock().sign();

@@ -79,7 +79,10 @@ final class ServerAssembly implements AutoCloseable {
         final ErrorRelay errors = host.errors();
         final HostStatus status = host.status();
         final JournalDirectoryLock lock = host.openDirectory();
-        this.journal = host.keep(Journal.open(ctx.journal().lock(lock).errorHandler(errors)));
+        this.journal = host.keep(Journal.open(ctx.journal()
+                .durablePosition(new SnapshotStore(ctx.directory()).newestPosition())
+                .lock(lock)
+                .errorHandler(errors)));
         snapshotIfDiskIsFull();
         host.openMonitoring();
         this.state = RecoveredState.open(ctx, journal, status);

@@ -59,8 +59,8 @@ public final class Journal implements AutoCloseable {
                 held == null ? JournalDirectoryLock.acquire(context.directory(), context.epochClock()) : held;
         boolean opened = false;
         try {
-            final Journal journal =
-                    new Journal(context, lock, JournalRecovery.recover(context.directory(), context.firstPosition()));
+            final Journal journal = new Journal(
+                    context, lock, JournalRecovery.recover(lock, context.firstPosition(), context.durablePosition()));
             opened = true;
             return journal;
         } finally {
@@ -154,6 +154,7 @@ public final class Journal implements AutoCloseable {
                 if (!appender.isFailed()) {
                     // A level below forces no file before the last.
                     JournalDurability.force(context.directory(), recovery.position(), context.cycleForce());
+                    UnsyncedRun.end(context.directory());
                     lock.closedPosition(appender.position());
                 }
             }
@@ -170,6 +171,15 @@ public final class Journal implements AutoCloseable {
             Files.createDirectories(run);
             JournalFiles.forceDirectory(JournalFiles.journalDirectory(context.directory()));
             JournalFiles.forceDirectory(context.directory());
+            if (recovery.position() > context.durablePosition()) {
+                // A killed run may have left its files in the page cache, and this one builds on them.
+                JournalDurability.force(context.directory(), context.durablePosition());
+            }
+            if (context.syncLevel() == SyncLevel.PROCESS) {
+                UnsyncedRun.begin(context.directory(), recovery.position());
+            } else {
+                UnsyncedRun.end(context.directory());
+            }
             lock.closedPosition(MarkFile.NOT_CLOSED);
             final CycleWriter writer = new CycleWriter(
                     run,
@@ -205,6 +215,7 @@ public final class Journal implements AutoCloseable {
         private ErrorHandler errorHandler = LangUtil::rethrowUnchecked;
         private CycleForce cycleForce = CycleForce.SYSTEM;
         private long firstPosition;
+        private long durablePosition;
         private @Nullable JournalDirectoryLock lock;
         private boolean concluded;
 
@@ -226,6 +237,7 @@ public final class Journal implements AutoCloseable {
             copied.errorHandler = errorHandler;
             copied.cycleForce = cycleForce;
             copied.firstPosition = firstPosition;
+            copied.durablePosition = durablePosition;
             copied.lock = lock;
             return copied;
         }
@@ -291,6 +303,16 @@ public final class Journal implements AutoCloseable {
         /** Where the log begins, if the directory has none yet: position. */
         public long firstPosition() {
             return firstPosition;
+        }
+
+        /** Up to where the journal is known to have been synced, as for a snapshot. No power cut explains damage before it. */
+        public Context durablePosition(final long position) {
+            this.durablePosition = position;
+            return this;
+        }
+
+        long durablePosition() {
+            return durablePosition;
         }
 
         /**

@@ -28,7 +28,7 @@ public final class JournalDirectoryLock implements AutoCloseable {
     private final Path key;
     private final FileChannel channel;
     private final FileLock lock;
-    private final boolean isCopy;
+    private boolean isCopy;
     private volatile MarkFile mark;
     private boolean isSigned;
     private boolean closed;
@@ -127,6 +127,12 @@ public final class JournalDirectoryLock implements AutoCloseable {
      */
     public boolean isCopy() {
         return isCopy;
+    }
+
+    /** The journal may have lost its end, which makes it equal to an older copy until it is signed. */
+    void markAsCopy() throws IOException {
+        MarkSignature.keepAsCopy(directory);
+        isCopy = true;
     }
 
     /**

@@ -25,6 +25,7 @@ import java.util.Locale;
  *   DIR/journal.stamp                         empty; its change time tells the directory from a copy
  *   DIR/journal/run-0000000007/               a Chronicle Queue: what one run wrote, from cycle 7 on
  *   DIR/journal/run-0000000007/19700108F.cq4  cycle 7 (Chronicle names a cycle by a date: its number in days since 1970)
+ *   DIR/journal/unsynced                      where a run began that may not be on the disk yet
  *   DIR/journal/cut/                          torn tails that were cut off, kept for a post-mortem
  *   DIR/journal.before-4096/                  a member's journal that ended before the snapshot at 4096 it was started from
  * </pre>

@@ -13,7 +13,7 @@ import java.util.Locale;
 
 /**
  * Brings a journal that nobody writes to a clean end: finds the last good batch, cuts off what a dying writer left behind it,
- * and refuses a journal whose middle is damaged.
+ * and refuses a journal whose middle is damaged. The exception is an {@link UnsyncedRun}, which is cut at its first hole.
  *
  * <p>It reads the newest cycle file (and older ones only if that has no batch yet) with all checksums; the cycles before are
  * checked by the reader that replays them. Everything it does may be interrupted and done again.
@@ -26,6 +26,7 @@ final class JournalRecovery {
     private final List<Path> cutFiles = new ArrayList<>();
     private long cutBytes;
     private String cutReason = "";
+    private boolean mayHaveLostCommands;
 
     private JournalRecovery(final Path directory, final long firstPosition) {
         this.directory = directory;
@@ -40,9 +41,17 @@ final class JournalRecovery {
      * @throws JournalDamagedException if a valid batch follows something that is not one, or a cycle file is missing.
      * @throws JournalException        if the files cannot be read or written.
      */
-    static RecoveryReport recover(final Path directory, final long firstPosition) {
+    static RecoveryReport recover(
+            final JournalDirectoryLock lock, final long firstPosition, final long durablePosition) {
+        final Path directory = lock.directory();
         try {
-            return new JournalRecovery(directory, firstPosition).recover();
+            final JournalRecovery recovery = new JournalRecovery(directory, firstPosition);
+            final UnsyncedRun unsynced = UnsyncedRun.read(directory);
+            if (unsynced != null) {
+                recovery.recoverUnsynced(
+                        lock, unsynced, Math.max(durablePosition, lock.mark().closedPosition()));
+            }
+            return recovery.recover();
         } catch (final IOException ex) {
             throw new JournalException(
                     "journal in " + directory + " cannot be recovered (" + ex
@@ -79,6 +88,42 @@ final class JournalRecovery {
         }
         dropEmptyRuns();
         return report(firstPosition, firstCycle());
+    }
+
+    private void recoverUnsynced(final JournalDirectoryLock lock, final UnsyncedRun run, final long syncedPosition)
+            throws IOException {
+        final List<CycleFile> cycles = JournalFiles.cycles(directory);
+        if (cycles.isEmpty()) {
+            return;
+        }
+        final long durablePosition = Math.max(run.position(), syncedPosition);
+        final FirstHole hole = FirstHole.find(cycles, durablePosition, firstPosition);
+        if (hole.position() < durablePosition) {
+            throw new JournalDamagedException(
+                    hole.position(), hole.scan().file().path(), "it was synced up to position " + durablePosition);
+        }
+        final boolean isFollowedByData = hole.isFollowedByData();
+        mayHaveLostCommands = isFollowedByData || run.isOfEarlierBoot();
+        if (mayHaveLostCommands) {
+            lock.markAsCopy();
+        }
+        if (isFollowedByData) {
+            cutAt(hole);
+        }
+    }
+
+    private void cutAt(final FirstHole hole) throws IOException {
+        final Path cut = Files.createDirectories(JournalFiles.cutDirectory(directory));
+        for (final CycleFile file : hole.later().reversed()) {
+            cutBytes += Files.size(file.path());
+            cutFiles.add(Files.move(file.path(), freeName(cut, file, 0)));
+        }
+        // Otherwise a second power cut could bring them back, beside new files with the same numbers.
+        for (final Path run : JournalFiles.runs(directory)) {
+            JournalFiles.forceDirectory(run);
+        }
+        putAside(hole.scan(), hole.remainingBytes());
+        seal(hole.scan().file().path(), hole.scan().endOffset());
     }
 
     /** A log that begins in its middle has no cycle 0, like one whose old files were removed. */
@@ -133,17 +178,21 @@ final class JournalRecovery {
     }
 
     private void putAside(final CycleScan scan) throws IOException {
-        if (scan.tornBytes() == 0) {
+        putAside(scan, scan.tornBytes());
+    }
+
+    private void putAside(final CycleScan scan, final int bytes) throws IOException {
+        if (bytes == 0) {
             return;
         }
         final Path cut = JournalFiles.cutDirectory(directory);
         Files.createDirectories(cut);
-        final Path target = freeName(cut, scan);
+        final Path target = freeName(cut, scan.file(), scan.endOffset());
         try (FileChannel from = FileChannel.open(scan.file().path(), StandardOpenOption.READ);
                 FileChannel to = FileChannel.open(target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             long copied = 0;
-            while (copied < scan.tornBytes()) {
-                final long n = from.transferTo(scan.endOffset() + copied, scan.tornBytes() - copied, to);
+            while (copied < bytes) {
+                final long n = from.transferTo(scan.endOffset() + copied, bytes - copied, to);
                 if (n <= 0) {
                     break;
                 }
@@ -153,15 +202,15 @@ final class JournalRecovery {
         }
         JournalFiles.forceDirectory(cut);
         cutFiles.add(target);
-        cutBytes += scan.tornBytes();
+        cutBytes += bytes;
         cutReason = scan.reason();
     }
 
-    private static Path freeName(final Path cut, final CycleScan scan) {
+    private static Path freeName(final Path cut, final CycleFile file, final int offset) {
         int n = 0;
         while (true) {
-            final Path path = cut.resolve(String.format(
-                    Locale.ROOT, "cycle-%010d-offset-%d-%d.bin", scan.file().cycle(), scan.endOffset(), n));
+            final Path path =
+                    cut.resolve(String.format(Locale.ROOT, "cycle-%010d-offset-%d-%d.bin", file.cycle(), offset, n));
             if (!Files.exists(path)) {
                 return path;
             }
@@ -180,6 +229,15 @@ final class JournalRecovery {
     }
 
     private RecoveryReport report(final long position, final int nextCycle) {
+        if (mayHaveLostCommands) {
+            final String loss =
+                    "the journal was not synced before a power cut or system crash, and is intact only up to position "
+                            + position + ": any later entries are lost"
+                            + (cutFiles.isEmpty()
+                                    ? ""
+                                    : ", and what remained of them is in " + JournalFiles.cutDirectory(directory));
+            return new RecoveryReport(position, nextCycle, cutBytes, List.copyOf(cutFiles), loss);
+        }
         if (cutFiles.isEmpty()) {
             return new RecoveryReport(position, nextCycle, 0, List.of(), null);
         }

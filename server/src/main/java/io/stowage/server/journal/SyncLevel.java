@@ -4,7 +4,7 @@ package io.stowage.server.journal;
 public enum SyncLevel {
     /**
      * The death of the process, kill -9 included: the batch is in the page cache of the operating system. A power loss or a
-     * crash of the operating system may take the newest batches, or leave holes between them, which then stop the start.
+     * crash of the operating system may take the newest batches, or leave holes between them, at the first of which the next start cuts the journal.
      */
     PROCESS,
 

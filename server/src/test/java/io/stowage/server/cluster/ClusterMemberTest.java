@@ -410,7 +410,7 @@ class ClusterMemberTest {
     }
 
     @Test
-    void shouldStopWhereTheClusterLostWhatItsJournalHas() {
+    void shouldReplaceItsJournalWhereTheClusterLostWhatItHas() {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll()) {
             // given
             registerNodes(cluster);
@@ -420,15 +420,12 @@ class ClusterMemberTest {
             IoUtil.delete(home.resolve("archive").toFile(), false);
 
             // when
-            final ClusterMember member = cluster.start(0);
-            try (RawClusterClient client = cluster.client().connect(TestCluster.CLUSTER, Role.OPERATOR, 0)) {
-                client.awaitUntil(() -> !member.isRunning(), "the member did not stop");
-            }
+            cluster.start(0);
+            registerNodes(cluster);
 
             // then
-            assertThat(member.failure())
-                    .hasMessageContaining("the journal differs from the cluster's log at position")
-                    .hasMessageContaining("move 'journal' and 'snapshots' out of the directory");
+            assertJournalGives(cluster.stop(0));
+            assertThat(home).isDirectoryContaining("glob:**/journal.before-*");
         }
     }
 

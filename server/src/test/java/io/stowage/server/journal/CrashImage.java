@@ -28,10 +28,15 @@ final class CrashImage {
 
     /** Writes batches and takes the image while the journal is open. */
     static CrashImage of(final Path scratch, final int batches, final long cycleBytes, final long seed) {
+        return of(scratch, batches, cycleBytes, seed, SyncLevel.BATCH);
+    }
+
+    static CrashImage of(
+            final Path scratch, final int batches, final long cycleBytes, final long seed, final SyncLevel level) {
         final Path live = scratch.resolve("live");
         final CrashImage crash = new CrashImage(scratch.resolve("image"));
         final Random random = new Random(seed);
-        try (Journal journal = Journal.open(context(live, cycleBytes))) {
+        try (Journal journal = Journal.open(context(live, cycleBytes).syncLevel(level))) {
             final JournalAppender appender = journal.appender();
             for (int i = 0; i < batches; i++) {
                 crash.appendBatch(appender, random);

@@ -66,9 +66,6 @@ class JournalPowerLossTest {
                     lost += journal.recovery().position() < acknowledged ? 1 : 0;
                     assertThat(JournalVerifier.verify(directory).lastPosition())
                             .isEqualTo(journal.recovery().position());
-                } catch (final JournalDamagedException ex) {
-                    System.out.println("process, round " + round + ": acknowledged " + acknowledged + ", " + ex);
-                    lost++;
                 }
             }
         }

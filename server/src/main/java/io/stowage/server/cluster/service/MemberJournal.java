@@ -1,10 +1,8 @@
 package io.stowage.server.cluster.service;
 
 import io.stowage.engine.Engine;
-import io.stowage.server.ServerException;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
-import io.stowage.server.journal.JournalDamagedException;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalEntryHandler;
 import io.stowage.server.journal.JournalException;
@@ -13,6 +11,7 @@ import io.stowage.server.journal.JournalReader;
 import io.stowage.server.journal.JournalRetention;
 import io.stowage.server.snapshot.DiskSpace;
 import io.stowage.server.snapshot.SnapshotException;
+import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes what a member applies into a journal of its own, so that every tool works on it. The cluster's log is the truth: a nearly full
  * disk suspends the journal, and a new one begins from a snapshot once there is space. What the journal has already when the cluster's
- * log is replayed is compared with it, entry by entry.
+ * log is replayed is compared with it, entry by entry. A journal that differs or is damaged is replaced, and never stops the member.
  *
  * <p>Used by the service's thread; closed by another one once that has ended.
  */
@@ -74,8 +73,6 @@ public final class MemberJournal implements AutoCloseable {
     /**
      * Begins where the state stands. A journal that ends before is set aside: it cannot be continued without a gap. So is one that is
      * damaged, as it may be after a loss of power: what it held is in the cluster's log.
-     *
-     * @throws JournalException if the journal cannot be opened.
      */
     void open(final long position) {
         if (disk.isNearlyFull()) {
@@ -84,8 +81,8 @@ public final class MemberJournal implements AutoCloseable {
         }
         try {
             openOwn(position);
-        } catch (final JournalDamagedException damaged) {
-            replaceDamaged(position, damaged);
+        } catch (final JournalException | SnapshotException unusable) {
+            replace(String.valueOf(unusable.getMessage()));
         }
     }
 
@@ -106,12 +103,21 @@ public final class MemberJournal implements AutoCloseable {
             opened = open(settings.get(), position);
             journal = opened;
         }
+        setSnapshotsAside(opened.recovery().position());
         if (opened.recovery().position() == position) {
             appender = opened.appender();
         } else {
             requireWhole(opened, position);
             comparison = new JournalComparison(
                     opened.reader(position), opened.recovery().position());
+        }
+    }
+
+    /** Snapshots beyond the journal may hold entries that the cluster has lost, and the next one would be built on them. */
+    private void setSnapshotsAside(final long journalEnd) {
+        final Path beyond = new SnapshotStore(lock.directory()).setAsideBeyond(journalEnd);
+        if (beyond != null) {
+            LOGGER.warn("snapshots beyond position {} were set aside in {}", journalEnd, beyond);
         }
     }
 
@@ -125,22 +131,13 @@ public final class MemberJournal implements AutoCloseable {
         }
     }
 
-    private void replaceDamaged(final long position, final JournalDamagedException damaged) {
-        CloseHelper.close(journal);
-        // Where the cluster's log lost what they hold, they would be taken for the beginning of the new journal.
-        final Path beyond = new SnapshotStore(lock.directory()).setAsideBeyond(position);
-        if (beyond != null) {
-            LOGGER.warn("snapshots beyond position {} were set aside in {}", position, beyond);
-        }
+    /** Sets the journal aside, and begins a new one from the current state. */
+    private void replace(final String why) {
         LOGGER.warn(
-                "the journal of this member is damaged; it was set aside as {}, and a new one begins at"
-                        + " position {} (the replicated log is authoritative): {}",
-                Journal.setAside(lock, position),
-                position,
-                damaged.getMessage());
-        final Journal opened = open(settings.get(), position);
-        journal = opened;
-        appender = opened.appender();
+                "the journal of this member is set aside, and a new one begins at position {} (the replicated log is authoritative): {}",
+                engine.position(),
+                why);
+        resume();
     }
 
     /** Where the journal begins: retention may have removed more of it than the cluster's snapshot covers. */
@@ -151,10 +148,18 @@ public final class MemberJournal implements AutoCloseable {
     }
 
     private Journal open(final Journal.Context context, final long position) {
-        final Journal opened = Journal.open(context.firstPosition(position).lock(lock));
+        // The journal was synced for each snapshot, except the one that the state was just loaded from.
+        final long durablePosition = new SnapshotStore(lock.directory())
+                .list().stream()
+                        .mapToLong(SnapshotFile::position)
+                        .filter(each -> each != position)
+                        .max()
+                        .orElse(0);
+        final Journal opened = Journal.open(
+                context.firstPosition(position).durablePosition(durablePosition).lock(lock));
         final String cut = opened.recovery().message();
         if (cut != null) {
-            LOGGER.warn("{}", cut);
+            LOGGER.warn("{}; this member rewrites its journal from the replicated log", cut);
         }
         return opened;
     }
@@ -168,7 +173,6 @@ public final class MemberJournal implements AutoCloseable {
      * Takes an entry, before it is applied.
      *
      * @param sessionId that sent it; 0 for the host.
-     * @throws ServerException if the journal has another entry there.
      */
     void append(
             final long position,
@@ -185,7 +189,11 @@ public final class MemberJournal implements AutoCloseable {
                 suspend(e);
             }
         } else if (comparison != null) {
-            compare(comparison, position, timestampMs, sessionId, buffer, offset, length);
+            try {
+                compare(comparison, position, timestampMs, sessionId, buffer, offset, length);
+            } catch (final JournalException e) {
+                suspend(e);
+            }
         }
     }
 
@@ -220,13 +228,10 @@ public final class MemberJournal implements AutoCloseable {
             final int length) {
         final String difference = with.difference(position, timestampMs, sessionId, buffer, offset, length);
         if (difference != null) {
-            throw new ServerException(
-                    "the journal differs from the cluster's log at position " + position + " ("
-                            + difference
-                            + "): the cluster has lost what this member had journaled, as a power loss of a majority"
-                            + " may do; move 'journal' and 'snapshots' out of the directory of this member, and start it again");
-        }
-        if (with.isAtEnd()) {
+            replace("it differs from that log at position " + position + " (" + difference
+                    + "): the cluster has lost entries that this member had applied");
+            append(position, timestampMs, sessionId, buffer, offset, length);
+        } else if (with.isAtEnd()) {
             with.close();
             comparison = null;
             if (journal != null) {
@@ -284,6 +289,8 @@ public final class MemberJournal implements AutoCloseable {
     }
 
     private void setAside() {
+        CloseHelper.quietClose(comparison);
+        comparison = null;
         final Journal open = journal;
         journal = null;
         if (open != null) {
@@ -299,9 +306,9 @@ public final class MemberJournal implements AutoCloseable {
     private void resume() {
         try {
             setAside();
+            setSnapshotsAside(engine.position());
             if (engine.position() > 0) {
                 final SnapshotStore store = new SnapshotStore(lock.directory());
-                store.setAsideBeyond(engine.position());
                 store.publish(engine);
                 // No journal follows the older ones.
                 store.prune(1);

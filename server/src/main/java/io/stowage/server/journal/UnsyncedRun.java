@@ -1,0 +1,62 @@
+package io.stowage.server.journal;
+
+import io.stowage.server.DurableFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The file {@code journal/unsynced}, which exists from the start of a run with {@link SyncLevel#PROCESS} until all of that run is synced. It
+ * lets recovery distinguish the holes of a power cut from damage to durable data, whatever the next run's setting.
+ *
+ * @param position where the run began; everything before is durable.
+ * @param bootId   of the kernel whose page cache held the rest; empty if the system has none.
+ */
+record UnsyncedRun(long position, String bootId) {
+    private static final Pattern CONTENT = Pattern.compile("(\\d{1,18}) (\\S*)\n");
+
+    /** Null if there is none. A damaged file counts as none, so it excuses no other damage. */
+    static @Nullable UnsyncedRun read(final Path directory) throws IOException {
+        if (!Files.exists(file(directory))) {
+            return null;
+        }
+        final Matcher content = CONTENT.matcher(Files.readString(file(directory), StandardCharsets.ISO_8859_1));
+        return content.matches() ? new UnsyncedRun(Long.parseLong(content.group(1)), content.group(2)) : null;
+    }
+
+    static void begin(final Path directory, final long position) throws IOException {
+        DurableFiles.replace(file(directory), position + " " + currentBootId() + "\n");
+    }
+
+    /** Call it only when the whole journal is synced. */
+    static void end(final Path directory) {
+        try {
+            if (Files.deleteIfExists(file(directory))) {
+                JournalFiles.forceDirectory(JournalFiles.journalDirectory(directory));
+            }
+        } catch (final IOException ex) {
+            throw new JournalException(file(directory) + " cannot be deleted (" + ex + "); check the disk", ex);
+        }
+    }
+
+    /** Whether the machine has restarted since, so that the end of the run can be missing without a trace. */
+    boolean isOfEarlierBoot() {
+        return !bootId.equals(currentBootId());
+    }
+
+    private static String currentBootId() {
+        try {
+            return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+        } catch (final IOException notLinux) {
+            return "";
+        }
+    }
+
+    private static Path file(final Path directory) {
+        return JournalFiles.journalDirectory(directory).resolve("unsynced");
+    }
+}
