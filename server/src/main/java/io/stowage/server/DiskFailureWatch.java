@@ -16,6 +16,7 @@ final class DiskFailureWatch implements AutoCloseable {
     private static final long INTERVAL_MS = 1_000;
     private static final long CLOSE_TIMEOUT_MS = 1_000;
     private static final long UNRESPONSIVE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long REMEMBERED_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Path directory;
     private final FileChannel file;
@@ -24,6 +25,7 @@ final class DiskFailureWatch implements AutoCloseable {
 
     private volatile long startedNs;
     private volatile boolean isWaiting;
+    private volatile long suspectUntilNs = System.nanoTime();
 
     private DiskFailureWatch(final Path directory, final FileChannel file, final ErrorHandler errors) {
         this.directory = directory;
@@ -45,8 +47,12 @@ final class DiskFailureWatch implements AutoCloseable {
         }
     }
 
-    /** Whether a flush has been pending for several seconds. */
+    /** Whether a flush takes several seconds, or just did: a thread notices that it has timed out only when the disk responds again. */
     boolean isUnresponsive() {
+        return isOverdue() || System.nanoTime() - suspectUntilNs < 0;
+    }
+
+    private boolean isOverdue() {
         return isWaiting && System.nanoTime() - startedNs > UNRESPONSIVE_NS;
     }
 
@@ -61,6 +67,9 @@ final class DiskFailureWatch implements AutoCloseable {
             task.end();
             errors.onError(new DiskFaults(directory).failure(e));
         } finally {
+            if (isOverdue()) {
+                suspectUntilNs = System.nanoTime() + REMEMBERED_NS;
+            }
             isWaiting = false;
         }
     }

@@ -144,7 +144,7 @@ public final class Host {
         final DiskFailureWatch current = probe;
         if (current != null && current.isUnresponsive()) {
             return new HostFailedException(
-                    "a flush to the disk of " + ctx.directory() + " has not completed, and " + symptom, null);
+                    "a flush to the disk of " + ctx.directory() + " has not completed in time, and " + symptom, null);
         }
         return diskFaults.isFull() ? diskFaults.failure(unexplained) : unexplained;
     }

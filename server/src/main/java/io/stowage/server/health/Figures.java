@@ -67,7 +67,7 @@ public class Figures {
     }
 
     /** A short time, as in {@code 0.4 ms} or {@code 3.0 s}. */
-    public static String latency(final long micros) {
+    public static String micros(final long micros) {
         return micros < 1_000_000
                 ? String.format(Locale.ROOT, "%.1f ms", micros / 1e3)
                 : String.format(Locale.ROOT, "%.1f s", micros / 1e6);

@@ -19,7 +19,7 @@ final class MemberFindings {
                 findings,
                 HealthCode.MEMBER_DISK_SLOW,
                 " with a slow or unresponsive disk",
-                concerns(seen, MemberStatus::diskSlow, each -> "flush latency " + Figures.latency(each.flushMicros())));
+                concerns(seen, MemberStatus::diskSlow, each -> "flush latency " + Figures.micros(each.flushMicros())));
         addIfAny(
                 findings,
                 HealthCode.MEMBER_LAGGING,

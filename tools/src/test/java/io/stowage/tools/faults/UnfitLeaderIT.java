@@ -10,36 +10,68 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Three processes whose disks become slow, hang, or run short of space. */
 @Timeout(600)
 class UnfitLeaderIT {
+    private static final long BEYOND_LIVENESS_MICROS = TimeUnit.SECONDS.toMicros(13);
+
     @TempDir
     private Path scratch;
 
     @Test
-    void shouldHandOverForEachDiskFaultAndRejoin() throws Exception {
+    void shouldHandOverForEachDiskFault() throws Exception {
         try (MemberFleet fleet = MemberFleet.behind(
                 List.of("env", "LD_PRELOAD=" + compileFaults()),
                 scratch.resolve("files"),
                 "journal.sync=batch",
+                "media.liveness-timeout=10s",
                 "journal.min-free-bytes=256MiB",
                 "cluster.election-timeout=5s")) {
             fleet.awaitCaughtUp();
-            assertHandOver(fleet, "full", "SERVER_DISK_FULL", "its disk is nearly full");
-            assertHandOver(fleet, "slow", "MEMBER_DISK_SLOW", "its disk is slow");
-            assertHandOver(fleet, "hung", "MEMBER_DISK_SLOW", "its disk is unresponsive");
+            final int full = assertHandOver(fleet, "full", "SERVER_DISK_FULL", "its disk is nearly full");
+            Files.delete(fleet.directory(full).resolve("full"));
+            fleet.awaitCaughtUp();
+
+            final int slow = assertHandOver(fleet, "slow", "MEMBER_DISK_SLOW", "its disk is slow");
+            Files.delete(fleet.directory(slow).resolve("slow"));
+            fleet.awaitCaughtUp();
+
+            final int hung = assertHandOver(fleet, "hung", "MEMBER_DISK_SLOW", "its disk is unresponsive");
+            while (flushMicros(fleet, hung) < BEYOND_LIVENESS_MICROS) {
+                assertThat(fleet.process(hung).isAlive()).as(fleet::said).isTrue();
+            }
+            Files.delete(fleet.directory(hung).resolve("hung"));
+            assertThat(fleet.process(hung).awaitExit()).isNotZero();
+            assertThat(fleet.process(hung).said()).last().asString().contains("a flush to the disk");
         }
     }
 
-    private static void assertHandOver(
+    private static long flushMicros(final MemberFleet fleet, final int member) {
+        return new JsonMapper()
+                .readTree(Cli.run(
+                                "cluster",
+                                "status",
+                                "--json",
+                                "--dir",
+                                fleet.root().toString())
+                        .out())
+                .path(member)
+                .path("flushMicros")
+                .asLong(0);
+    }
+
+    /** Gives the leader's disk a fault, and returns that member. */
+    private static int assertHandOver(
             final MemberFleet fleet, final String fault, final String code, final String reason) throws IOException {
         final int leader = fleet.awaitLeader();
 
-        final Path flag = Files.createFile(fleet.directory(leader).resolve(fault));
+        Files.createFile(fleet.directory(leader).resolve(fault));
 
         final int successor = fleet.awaitLeaderOtherThan(leader);
         assertThat(fleet.process(leader).said())
@@ -54,8 +86,7 @@ class UnfitLeaderIT {
                 .as(fleet::said)
                 .containsPattern(code + ".*\n    member " + leader + ": ");
 
-        Files.delete(flag);
-        fleet.awaitCaughtUp();
+        return leader;
     }
 
     private Path compileFaults() throws IOException, InterruptedException {

@@ -13,7 +13,7 @@ public record MemberText(String lag, String free, String flush, String certifica
                 : new MemberText(
                         Text.bytes(status.lagBytes()),
                         Text.bytes(status.freeBytes()) + (status.isDiskNearlyFull() ? " (low)" : ""),
-                        Text.latency(status.flushMicros()) + (status.diskSlow() ? " (slow)" : ""),
+                        Text.micros(status.flushMicros()) + (status.diskSlow() ? " (slow)" : ""),
                         certificateOf(status));
     }
 
