@@ -326,7 +326,9 @@ final class Adoption {
         for (final String name : OF_MEMBERS) {
             copy(from.resolve(name), merged.resolve(name));
         }
-        new LogFiles(merged).allowSalvage();
+        if (source == Source.BACKUP) {
+            new LogFiles(merged).allowSalvage();
+        }
         final LogState log = LogRecovery.run(merged, null);
         if (log.condition() == LogState.Condition.UNUSABLE) {
             throw new ToolException(
