@@ -292,7 +292,7 @@ public enum Key {
             size(1L << 30),
             Range.of(bytes -> bytes >= 0, "keepBytes of the log must be 0 or more"),
             "Amount of replicated log to retain even if all retained snapshots (snapshot.keep) cover it; older files"
-                    + " are deleted. A member that falls further behind needs 'stowage cluster replace-member'."),
+                    + " are deleted. A member that falls further behind fetches the state from the leader."),
 
     CLIENT_CONNECT(
             "client.connect",
