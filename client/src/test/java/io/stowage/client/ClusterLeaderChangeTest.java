@@ -53,8 +53,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +75,7 @@ class ClusterLeaderChangeTest {
     private final TestCluster cluster;
     private final Waiting waiting = new Waiting(() -> {});
     private final List<String> heard = new ArrayList<>();
+    private final AtomicInteger poolCommands = new AtomicInteger();
     private volatile boolean silent;
     private volatile long lastVersion;
 
@@ -86,6 +90,9 @@ class ClusterLeaderChangeTest {
 
     private int answer(final SentFrames.Frame command, final ServerFrames frames) {
         final long id = command.correlationId();
+        if (command.templateId() == CreatePoolDecoder.TEMPLATE_ID) {
+            poolCommands.incrementAndGet();
+        }
         return switch (command.templateId()) {
             case RegisterNodeDecoder.TEMPLATE_ID -> frames.registerNode(id, NODE);
             case RegisterChunkDecoder.TEMPLATE_ID -> frames.registerChunk(id, CHUNK, NODE);
@@ -189,6 +196,68 @@ class ClusterLeaderChangeTest {
             waiting.until("the next is done", () -> client.poll() >= 0 && heard.contains("done " + next));
         } finally {
             client.close();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldNotResendACommandThatHasTimedOut() {
+        final AtomicLong skippedNs = new AtomicLong();
+        final OperatorListener listener = new OperatorListener() {
+            @Override
+            public void onLeaderChange(final int memberId) {
+                skippedNs.set(PATIENCE_NS);
+            }
+
+            @Override
+            public void onUnknown(final long correlationId) {
+                heard.add("unknown " + correlationId);
+            }
+
+            @Override
+            public void onReply(
+                    final long correlationId,
+                    final ResultCode result,
+                    final Reason reason,
+                    final long expected,
+                    final long found,
+                    final long position,
+                    final int id) {
+                heard.add("done " + correlationId);
+            }
+        };
+        try (OperatorClient client = OperatorClient.connect(
+                session().nanoClock(() -> System.nanoTime() + skippedNs.get()), PATIENCE_NS, listener)) {
+            // given
+            silent = true;
+            final long pool = client.createPool("cold");
+            waiting.until("all members have applied it", () -> client.poll() >= 0 && poolCommands.get() == 3);
+
+            // when its time is over just as the next leader is known
+            stopTheLeader();
+            waiting.until("it has ended", () -> client.poll() >= 0 && heard.contains("unknown " + pool));
+
+            // then
+            silent = false;
+            waiting.until("a later one is sent", () -> client.poll() >= 0 && client.removeChunk(CHUNK) > 0);
+            waiting.until(
+                    "that is done", () -> client.poll() >= 0 && heard.getLast().startsWith("done"));
+            assertThat(poolCommands).hasValue(3);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldConnectByTheLastKnownAddressWhileDnsFails() {
+        // ScriptedNames fails every look-up of this name.
+        AddressCache.shared().seed("remembered.test", InetAddress.getLoopbackAddress());
+        final SessionContext context = new SessionContext()
+                .embeddedDriver(true)
+                .channel(cluster.channel().replace("localhost", "remembered.test"))
+                .connectTimeoutNs(PATIENCE_NS);
+
+        try (OperatorClient client = OperatorClient.connect(context, PATIENCE_NS, new OperatorListener() {})) {
+            assertThat(client.isConnected()).isTrue();
         }
     }
 

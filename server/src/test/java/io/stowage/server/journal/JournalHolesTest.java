@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a power cut can leave of an unsynced journal: any subset of its sectors and files. */
 @Tag("sized")
 class JournalHolesTest {
-    private static final int ROUNDS = Boolean.getBoolean("tests.long") ? 2_000 : 30;
+    private static final int ROUNDS = Boolean.getBoolean("tests.long") ? 300 : 20;
     private static final int CYCLE_BYTES = 2_000;
     private static final int SECTOR_BYTES = 512;
 

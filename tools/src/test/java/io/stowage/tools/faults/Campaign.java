@@ -48,9 +48,10 @@ final class Campaign {
     private final IntFunction<Program> programs;
     private final FaultCounts counts = new FaultCounts();
     private final FaultTraces traces;
-    private final AcknowledgedSpace space = new AcknowledgedSpace();
+    private AcknowledgedSpace space = new AcknowledgedSpace();
     private long position;
     private long looks;
+    private boolean mayLoseCommands;
     private String channel = "";
 
     Campaign(final Fault fault, final String sync, final long seed, final Consumer<String> progress) {
@@ -70,6 +71,12 @@ final class Campaign {
         this.progress = progress;
         this.programs = programs;
         this.traces = new FaultTraces(fault.directory(), BLOCK_BYTES);
+    }
+
+    /** For power losses without syncing: only the log up to the newest snapshot has to survive. */
+    Campaign losingUnsyncedCommands() {
+        mayLoseCommands = true;
+        return this;
     }
 
     /** So many faults; then one more start, an orderly stop, and a look at the whole journal. */
@@ -115,7 +122,7 @@ final class Campaign {
                 final boolean wasUnderWay = isSnapshotUnderWay();
                 final long newest = newestSnapshot();
                 fault.strike(server, load);
-                position = load.lastPosition();
+                position = mayLoseCommands ? newest : load.lastPosition();
                 final boolean isPublished = newestSnapshot() > newest;
                 counts.onStrike(load.answers(), space.inFlight(), wasUnderWay && !isPublished);
             }
@@ -154,6 +161,10 @@ final class Campaign {
             }
             if (operator.ems().stream().filter(em -> em.incarnation() == 1).count() != EMS) {
                 throw new AssertionError("the extent managers are " + operator.ems());
+            }
+            if (mayLoseCommands) {
+                space = new AcknowledgedSpace();
+                return 0;
             }
             return space.reconcile(operator, EMS);
         }

@@ -47,6 +47,22 @@ class PowerLossIT {
         assertThat(counts.leftOut()).isZero();
     }
 
+    @ParameterizedTest
+    @MethodSource("fileSystems")
+    @Timeout(900)
+    void shouldRestartByItselfWithoutSyncing(final String type) throws Exception {
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
+        try (Fault powerLoss = create(type)) {
+            final FaultCounts counts = new Campaign(powerLoss, "process", seed, System.out::println)
+                    .losingUnsyncedCommands()
+                    .run(LOSSES);
+
+            assertThat(counts.startsFromSnapshot()).isPositive();
+            assertThat(counts.leftOut()).isZero();
+        }
+    }
+
     private Fault create(final String type) throws Exception {
         try {
             return PowerLoss.on(scratch, type);
