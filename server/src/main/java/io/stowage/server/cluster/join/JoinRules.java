@@ -129,7 +129,12 @@ record JoinRules(
     /** Whether the first election need not wait any longer, because all members that do not vote yet depend on its result. */
     boolean hasAllVoters() {
         final Predicate<PeerState> isVoter = peer -> peer.condition() == Condition.INTACT && peer.isVoting();
-        return 1 + peers.size() == size
+        // A foreign member exits as soon as it has seen the majority.
+        return cluster().count()
+                                + lastKnown.stream()
+                                        .filter(peer -> !own.isOfSameCluster(peer))
+                                        .count()
+                        == size
                 && cluster().filter(isVoter).count() >= majority()
                 && cluster()
                         .allMatch(peer ->

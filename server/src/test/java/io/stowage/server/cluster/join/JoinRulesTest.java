@@ -137,6 +137,9 @@ class JoinRulesTest {
                 .isTrue();
         assertThat(rules(3, own, intact(1, ELECTING, 3), of(OTHER, 2)).hasAllVoters())
                 .isTrue();
+        final List<PeerState> beforeItsExit = List.of(intact(1, ELECTING, 3), of(OTHER, 2));
+        assertThat(new JoinRules(3, own, beforeItsExit.subList(0, 1), beforeItsExit, Map.of()).hasAllVoters())
+                .isTrue();
         assertThat(rules(3, own, intact(1, ELECTING, 3)).hasAllVoters()).isFalse();
         assertThat(rules(3, own, incomplete(1, ELECTING, 1), incomplete(2, WAITING, 1))
                         .hasAllVoters())
