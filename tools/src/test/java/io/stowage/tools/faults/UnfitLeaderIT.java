@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,13 +27,7 @@ class UnfitLeaderIT {
 
     @Test
     void shouldHandOverForEachDiskFault() throws Exception {
-        try (MemberFleet fleet = MemberFleet.behind(
-                List.of("env", "LD_PRELOAD=" + compileFaults()),
-                scratch.resolve("files"),
-                "journal.sync=batch",
-                "media.liveness-timeout=10s",
-                "journal.min-free-bytes=256MiB",
-                "cluster.election-timeout=5s")) {
+        try (MemberFleet fleet = startFleet("120s")) {
             fleet.awaitCaughtUp();
             final int full = assertHandOver(fleet, "full", "SERVER_DISK_FULL", "its disk is nearly full");
             Files.delete(fleet.directory(full).resolve("full"));
@@ -43,13 +38,60 @@ class UnfitLeaderIT {
             fleet.awaitCaughtUp();
 
             final int hung = assertHandOver(fleet, "hung", "MEMBER_DISK_SLOW", "its disk is unresponsive");
-            while (flushMicros(fleet, hung) < BEYOND_LIVENESS_MICROS) {
-                assertThat(fleet.process(hung).isAlive()).as(fleet::said).isTrue();
+            Files.delete(fleet.directory(hung).resolve("hung"));
+            fleet.awaitCaughtUp();
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void shouldNameTheDiskIfItRespondsTooLate() throws Exception {
+        try (MemberFleet fleet = startFleet("10s")) {
+            fleet.awaitCaughtUp();
+
+            final int hung = hangFollower(fleet);
+            while (fleet.process(hung).isAlive() && flushMicros(fleet, hung) < BEYOND_LIVENESS_MICROS) {
+                assertThat(Thread.interrupted()).as(fleet::said).isFalse();
             }
             Files.delete(fleet.directory(hung).resolve("hung"));
             assertThat(fleet.process(hung).awaitExit()).isNotZero();
-            assertThat(fleet.process(hung).said()).last().asString().contains("a flush to the disk");
+            assertThat(lastLine(fleet, hung)).contains("a flush to the disk");
         }
+    }
+
+    @Test
+    @Tag("long")
+    void shouldExitIfItsDiskNeverRespondsAgain() throws Exception {
+        try (MemberFleet fleet = startFleet("10s")) {
+            fleet.awaitCaughtUp();
+
+            final int hung = hangFollower(fleet);
+
+            assertThat(fleet.process(hung).awaitExit()).isNotZero();
+            assertThat(lastLine(fleet, hung)).contains("a flush to the disk");
+        }
+    }
+
+    private static int hangFollower(final MemberFleet fleet) throws IOException {
+        // From then on, ticks keep the archive writing.
+        fleet.awaitLevel(true);
+        final int follower = (fleet.awaitLeader() + 1) % MemberFleet.MEMBERS;
+        Files.createFile(fleet.directory(follower).resolve("hung"));
+        return follower;
+    }
+
+    private static String lastLine(final MemberFleet fleet, final int member) {
+        return fleet.process(member).output().getLast();
+    }
+
+    private MemberFleet startFleet(final String livenessTimeout) throws IOException, InterruptedException {
+        return MemberFleet.behind(
+                List.of("env", "LD_PRELOAD=" + compileFaults()),
+                scratch.resolve("files"),
+                "journal.sync=batch",
+                "media.liveness-timeout=" + livenessTimeout,
+                "journal.min-free-bytes=256MiB",
+                "cluster.election-timeout=5s");
     }
 
     private static long flushMicros(final MemberFleet fleet, final int member) {

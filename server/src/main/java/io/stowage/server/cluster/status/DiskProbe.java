@@ -29,6 +29,7 @@ final class DiskProbe implements AutoCloseable {
     private volatile long freeBytes;
     private volatile long possibleLossMs;
     private volatile boolean isProbing;
+    private volatile long probedNs;
     private boolean hasFailed;
 
     DiskProbe(final Path directory, final ErrorHandler errorHandler) {
@@ -46,6 +47,11 @@ final class DiskProbe implements AutoCloseable {
         return latency;
     }
 
+    /** For how long the current probe has been waiting for the disk; 0: none is. */
+    long blockedNs(final long nowNs) {
+        return isProbing ? nowNs - probedNs : 0;
+    }
+
     long freeBytes() {
         return freeBytes;
     }
@@ -55,6 +61,7 @@ final class DiskProbe implements AutoCloseable {
     }
 
     private void probe() {
+        probedNs = System.nanoTime();
         isProbing = true;
         // Reads can hang too, so they are timed with the flush.
         latency.begin(System.nanoTime());

@@ -19,6 +19,7 @@ public final class LocalStatus {
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long DRIVER_TIMEOUT_MS = 3_000;
     private static final ErrorHandler SILENT = error -> {};
+    private static final FragmentHandler DISCARD = (buffer, offset, length, header) -> {};
 
     private LocalStatus() {}
 
@@ -37,10 +38,15 @@ public final class LocalStatus {
             final Subscription subscription = aeron.addSubscription(CHANNEL, StatusChannel.STREAM_ID);
             final IdleStrategy idle = IdleStrategyKind.SLEEP.create();
             final long startNs = System.nanoTime();
+            // A subscription begins with the frames that earlier readers left unread, which may be of any age.
+            boolean isDrained = false;
             while (!aeron.isClosed()
-                    && subscription.poll(handler, 1) == 0
+                    && statuses.isEmpty()
                     && System.nanoTime() - startNs < (subscription.isConnected() ? TIMEOUT_NS : CONNECT_TIMEOUT_NS)) {
-                idle.idle(aeron.conductorAgentInvoker().invoke());
+                final int frames = subscription.poll(isDrained ? handler : DISCARD, 1);
+                // One empty poll may only have skipped the padding at the end of a term.
+                isDrained |= frames == 0 && subscription.isConnected() && subscription.poll(DISCARD, 1) == 0;
+                idle.idle(frames + aeron.conductorAgentInvoker().invoke());
             }
             return statuses;
         } catch (final RuntimeException hasStopped) {

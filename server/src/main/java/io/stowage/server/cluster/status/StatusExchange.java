@@ -4,6 +4,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.stowage.codecs.wire.MemberStatus;
 import io.stowage.server.Host;
+import io.stowage.server.HostFailedException;
 import io.stowage.server.PeriodicTask;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.config.Key;
@@ -19,11 +20,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends this member's status to the others, and collects theirs. Its thread never touches the disk, so it also reports a disk that hangs. */
+/** Sends this member's status to the others, and collects theirs. Its thread never touches the disk, so it also reports a disk that hangs,
+ * and stops the member if that lasts. */
 public final class StatusExchange implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(StatusExchange.class);
     private static final long POLL_INTERVAL_MS = 100;
     private static final long REPORT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** Long enough for a handover, and for health to show the disk. */
+    private static final int LIVENESS_TIMEOUTS_TO_EXIT = 6;
+
     private static final long RETRY_MS = 1_000;
     private static final long CLOSE_TIMEOUT_MS = 5_000;
 
@@ -107,6 +113,15 @@ public final class StatusExchange implements AutoCloseable {
                 tls == null ? 0 : tls.expiry().toEpochMilli(),
                 tls != null && !tls.isCertifiedFor(serverName),
                 disk.possibleLossMs());
+        final long blockedNs = disk.blockedNs(nowNs);
+        if (blockedNs / LIVENESS_TIMEOUTS_TO_EXIT > ctx.media().livenessTimeoutNs()) {
+            task.end();
+            throw new HostFailedException(
+                    "a flush to the disk of " + ctx.directory() + " has not completed in "
+                            + TimeUnit.NANOSECONDS.toSeconds(blockedNs)
+                            + " s; repair the disk, then restart the member",
+                    null);
+        }
         statuses.accept(own, nowNs);
         statuses.samplePosition(nowNs);
 
