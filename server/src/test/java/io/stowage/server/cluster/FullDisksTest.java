@@ -1,5 +1,8 @@
 package io.stowage.server.cluster;
 
+import io.stowage.server.IdleStrategyKind;
+import org.agrona.concurrent.UnsafeBuffer;
+import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
@@ -37,6 +40,7 @@ class FullDisksTest {
     private static final int DISK_BYTES = 64 << 20;
     private static final int MIN_FREE_BYTES = 24 << 20;
     private static final int COMMAND_BYTES = 60_000;
+private static final int COMMANDS_IN_FLIGHT = 8;
 
     private final List<SmallDisk> disks = new ArrayList<>();
 
@@ -71,7 +75,7 @@ class FullDisksTest {
     @Test
     @Tag("long")
     void shouldKeepUpWithAllDefaults() throws IOException {
-        final long diskBytes = 1L << 30;
+        final long diskBytes = 512 << 20;
         try (TestCluster cluster = mount(diskBytes, diskBytes, diskBytes)) {
             for (int id = 0; id < MEMBERS; id++) {
                 cluster.start(id, defaults(cluster, id));
@@ -188,13 +192,11 @@ class FullDisksTest {
 
     /** The engine rejects these commands, but only after they are in the log and the journal. */
     private static void write(final TestCluster cluster, final RawClusterClient client, final long bytes) {
-        final long end = cluster.awaitLeader().position() + bytes;
+        final Supplier<UnsafeBuffer> command = () -> client.frames.bare(RegisterNodeDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, COMMAND_BYTES, COMMAND_BYTES + 64);
+final long end = cluster.awaitLeader().position() + bytes;
         while (cluster.awaitLeader().position() < end) {
-            client.insist(() -> client.frames.bare(
-                    RegisterNodeDecoder.TEMPLATE_ID,
-                    MessageHeaderDecoder.SCHEMA_ID,
-                    COMMAND_BYTES,
-                    COMMAND_BYTES + 64));
+            for (int i = 1; i < COMMANDS_IN_FLIGHT; i++) { client.offer(command.get()); }
+client.insist(command);
         }
     }
 
@@ -225,7 +227,7 @@ class FullDisksTest {
     private static ClusterMemberContext small(final TestCluster cluster, final int id) {
         final ClusterMemberContext defaults = new ClusterMemberContext();
         final ClusterMemberContext ctx =
-                cluster.context(id).snapshots(defaults.snapshots()).hashIntervalBytes(defaults.hashIntervalBytes());
+                cluster.context(id).snapshots(defaults.snapshots()).idleStrategy(IdleStrategyKind.SLEEP).hashIntervalBytes(defaults.hashIntervalBytes());
         ctx.journal().minFreeBytes(MIN_FREE_BYTES).reserveBytes(1 << 20);
         return ctx;
     }

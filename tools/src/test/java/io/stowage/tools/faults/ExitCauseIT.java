@@ -112,7 +112,7 @@ class ExitCauseIT {
     }
 
     private ServerProcess awaitStart(final ServerProcess server) {
-        server.await(isMember ? "feature level" : "on shared memory");
+        server.await(isMember ? "member 0 leads" : "on shared memory");
         return server;
     }
 

@@ -1,0 +1,50 @@
+package io.stowage.server.cluster;
+
+import org.junit.jupiter.api.Test;
+import io.stowage.server.config.Key;
+import io.stowage.server.journal.SyncLevel;
+import org.junit.jupiter.api.Tag;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.stowage.server.session.Secrets;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.io.TempDir;
+import java.io.IOException;
+import org.agrona.concurrent.UnsafeBuffer;
+import java.nio.file.Files;
+import org.junit.jupiter.api.Timeout;
+import java.nio.file.Path;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
+
+/** With {@code journal.sync = process}, nothing else flushes the snapshot that replaces the deleted log. */
+@Timeout(300)
+@Tag("slow")
+class LogFlushTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldFlushTheArchiveWhenItDeletesLog() throws IOException {
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE); Recording flushes = new Recording()) {
+            final ClusterMemberContext ctx = cluster.context(0);
+            ctx.config().set(Key.JOURNAL_SYNC, SyncLevel.PROCESS).set(Key.CLUSTER_LOG_KEEP_BYTES, 0);
+            final ClusterMember member = cluster.start(0, ctx);
+            final Path archive = cluster.directoryOf(0).resolve("archive");
+            try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
+                IntStream.range(0, 20).forEach(_ -> client.send(new UnsafeBuffer(new byte[60_000])));
+                client.awaitUntil(() -> member.commitPosition() > 20 * 60_000, "the log did not grow");
+            }
+            flushes.enable("jdk.FileForce").withoutThreshold();
+            flushes.start();
+
+            cluster.await(member::takeSnapshot, "no snapshot was taken");
+            cluster.await(() -> Files.notExists(archive.resolve("0-0.rec")), "the log was not deleted");
+
+            flushes.stop();
+            final Path events = directory.resolve("flushes.jfr");
+            flushes.dump(events);
+            assertThat(RecordingFile.readAllEvents(events)).map(event -> event.getString("path"))
+                .contains(archive.toString(), archive + "/0-1048576.rec", archive + "/1-0.rec", archive + "/2-0.rec");
+        }
+    }
+}
