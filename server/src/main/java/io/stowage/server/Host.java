@@ -13,6 +13,7 @@ import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.session.SecretsWatch;
 import io.stowage.server.snapshot.DiskSpace;
 import io.stowage.server.snapshot.SnapshotSchedule;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -90,6 +91,12 @@ public final class Host {
 
     /** Opens the error log, which sets that of the run before aside, and the admin port, which tells from now on what the start waits for. */
     public void openMonitoring() {
+        // A mapped file that finds no blocks fails later, at an arbitrary place.
+        if (disk.freeBytes() < ServerErrorLog.LENGTH
+                && diskFaults.isFull()
+                && Files.notExists(ctx.directory().resolve(ServerErrorLog.PREVIOUS_FILE))) {
+            throw diskFaults.failure(new ServerException("no space for " + ServerErrorLog.FILE));
+        }
         errors.log(keep(ServerErrorLog.open(ctx.directory(), ctx.journal().epochClock())));
         probe = keep(DiskFailureWatch.start(ctx.directory(), errors));
         keep(doors.start());

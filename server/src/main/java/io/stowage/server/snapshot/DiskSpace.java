@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 public final class DiskSpace {
+    /** Where a member stages the state that it fetches. What an interrupted fetch left there is of no use. */
+    public static final String STAGING_DIRECTORY = "replacement";
+
     private static final Logger LOGGER = LoggerFactory.getLogger(DiskSpace.class);
     private static final String RESERVE_FILE = "snapshot.reserve";
 
@@ -114,6 +118,9 @@ public final class DiskSpace {
             return;
         }
         store.deleteUnfinished();
+        if (isMember) {
+            IoUtil.delete(directory.resolve(STAGING_DIRECTORY).toFile(), true);
+        }
         reclaim();
         if (isMember && isNearlyFull() && JournalRetention.hasJournal(directory)) {
             setJournalAside(lock, store.newestPosition());

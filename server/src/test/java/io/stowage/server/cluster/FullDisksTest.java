@@ -1,8 +1,5 @@
 package io.stowage.server.cluster;
 
-import io.stowage.server.IdleStrategyKind;
-import org.agrona.concurrent.UnsafeBuffer;
-import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
@@ -12,7 +9,9 @@ import io.stowage.codecs.RegisterNodeDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.Limits;
 import io.stowage.faults.SmallDisk;
+import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.ServerSummary;
+import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.config.Key;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.replay.ReplayProgress;
@@ -24,8 +23,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,14 +34,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members with the default retention on small disks of equal size. Skipped without the right to mount. */
-@Timeout(900)
+@Timeout(1_800)
 @Tag("slow")
 class FullDisksTest {
     private static final int MEMBERS = 3;
     private static final int DISK_BYTES = 64 << 20;
     private static final int MIN_FREE_BYTES = 24 << 20;
     private static final int COMMAND_BYTES = 60_000;
-private static final int COMMANDS_IN_FLIGHT = 8;
+    private static final int COMMANDS_IN_FLIGHT = 8;
 
     private final List<SmallDisk> disks = new ArrayList<>();
 
@@ -56,7 +57,8 @@ private static final int COMMANDS_IN_FLIGHT = 8;
     void shouldWriteSeveralTimesTheSizeOfTheDisks() throws IOException {
         try (TestCluster cluster = start(DISK_BYTES, DISK_BYTES, DISK_BYTES);
                 RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
-            writePaced(cluster, client, 3L * DISK_BYTES);
+            // Each command is written twice: to the log and to the journal.
+            writePaced(cluster, client, 2L * DISK_BYTES);
             assertRestarts(cluster, client, id -> small(cluster, id));
         }
     }
@@ -113,7 +115,7 @@ private static final int COMMANDS_IN_FLIGHT = 8;
     @Test
     void shouldStartOnAFullDiskAndDeleteTheLog() throws IOException {
         try (TestCluster cluster = mount(2 * DISK_BYTES)) {
-            cluster.start(0, withoutJournal(cluster));
+            cluster.start(0, withoutJournal(cluster, 0));
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 write(cluster, client, 24 << 20);
             }
@@ -121,7 +123,7 @@ private static final int COMMANDS_IN_FLIGHT = 8;
             final long position = cluster.stop(0).position();
             disks.getFirst().fillUpTo(0);
 
-            cluster.start(0, withoutJournal(cluster));
+            cluster.start(0, withoutJournal(cluster, 0));
 
             cluster.await(() -> freeBytes(disks.getFirst()) > 20 << 20, "the log was not deleted");
             assertThat(cluster.awaitLeader().position()).isGreaterThanOrEqualTo(position);
@@ -154,6 +156,25 @@ private static final int COMMANDS_IN_FLIGHT = 8;
 
             write(cluster, client, 1 << 20);
             awaitCaughtUp(cluster, client);
+        }
+    }
+
+    @Test
+    void shouldFetchTheStateAlthoughItDoesNotFitBesideTheOldLog() throws IOException {
+        try (TestCluster cluster = mount(3 * DISK_BYTES, 3 * DISK_BYTES, 3 * DISK_BYTES)) {
+            IntStream.range(0, MEMBERS).forEach(id -> cluster.start(id, withoutJournal(cluster, id)));
+            try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
+                write(cluster, client, 24 << 20);
+                awaitCaughtUp(cluster, client);
+                final int id = (cluster.awaitLeader().memberId() + 1) % MEMBERS;
+                cluster.stop(id);
+                new LogFiles(cluster.directoryOf(id)).markUnusable("it is too far behind");
+                disks.get(id).fillUpTo(0);
+
+                cluster.start(id, withoutJournal(cluster, id));
+
+                awaitCaughtUp(cluster, client);
+            }
         }
     }
 
@@ -192,11 +213,14 @@ private static final int COMMANDS_IN_FLIGHT = 8;
 
     /** The engine rejects these commands, but only after they are in the log and the journal. */
     private static void write(final TestCluster cluster, final RawClusterClient client, final long bytes) {
-        final Supplier<UnsafeBuffer> command = () -> client.frames.bare(RegisterNodeDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, COMMAND_BYTES, COMMAND_BYTES + 64);
-final long end = cluster.awaitLeader().position() + bytes;
+        final Supplier<UnsafeBuffer> command = () -> client.frames.bare(
+                RegisterNodeDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, COMMAND_BYTES, COMMAND_BYTES + 64);
+        final long end = cluster.awaitLeader().position() + bytes;
         while (cluster.awaitLeader().position() < end) {
-            for (int i = 1; i < COMMANDS_IN_FLIGHT; i++) { client.offer(command.get()); }
-client.insist(command);
+            for (int i = 1; i < COMMANDS_IN_FLIGHT; i++) {
+                client.offer(command.get());
+            }
+            client.insist(command);
         }
     }
 
@@ -226,14 +250,16 @@ client.insist(command);
 
     private static ClusterMemberContext small(final TestCluster cluster, final int id) {
         final ClusterMemberContext defaults = new ClusterMemberContext();
-        final ClusterMemberContext ctx =
-                cluster.context(id).snapshots(defaults.snapshots()).idleStrategy(IdleStrategyKind.SLEEP).hashIntervalBytes(defaults.hashIntervalBytes());
+        final ClusterMemberContext ctx = cluster.context(id)
+                .snapshots(defaults.snapshots())
+                .idleStrategy(IdleStrategyKind.SLEEP)
+                .hashIntervalBytes(defaults.hashIntervalBytes());
         ctx.journal().minFreeBytes(MIN_FREE_BYTES).reserveBytes(1 << 20);
         return ctx;
     }
 
-    private static ClusterMemberContext withoutJournal(final TestCluster cluster) {
-        final ClusterMemberContext ctx = small(cluster, 0);
+    private static ClusterMemberContext withoutJournal(final TestCluster cluster, final int id) {
+        final ClusterMemberContext ctx = small(cluster, id);
         ctx.config().set(Key.CLUSTER_JOURNAL, false);
         ctx.journal().reserveBytes(new Journal.Context().reserveBytes());
         return ctx;

@@ -1,20 +1,21 @@
 package io.stowage.server.cluster;
 
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.stowage.server.config.Key;
 import io.stowage.server.journal.SyncLevel;
-import org.junit.jupiter.api.Tag;
-import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.server.session.Secrets;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
-import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.file.Files;
-import org.junit.jupiter.api.Timeout;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** With {@code journal.sync = process}, nothing else flushes the snapshot that replaces the deleted log. */
 @Timeout(300)
@@ -25,7 +26,8 @@ class LogFlushTest {
 
     @Test
     void shouldFlushTheArchiveWhenItDeletesLog() throws IOException {
-        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE); Recording flushes = new Recording()) {
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE);
+                Recording flushes = new Recording()) {
             final ClusterMemberContext ctx = cluster.context(0);
             ctx.config().set(Key.JOURNAL_SYNC, SyncLevel.PROCESS).set(Key.CLUSTER_LOG_KEEP_BYTES, 0);
             final ClusterMember member = cluster.start(0, ctx);
@@ -43,8 +45,11 @@ class LogFlushTest {
             flushes.stop();
             final Path events = directory.resolve("flushes.jfr");
             flushes.dump(events);
-            assertThat(RecordingFile.readAllEvents(events)).map(event -> event.getString("path"))
-                .contains(archive.toString(), archive + "/0-1048576.rec", archive + "/1-0.rec", archive + "/2-0.rec");
+            assertThat(RecordingFile.readAllEvents(events))
+                    .filteredOn(event -> event.hasField("path"))
+                    .map(event -> event.getString("path"))
+                    .contains(
+                            archive.toString(), archive + "/0-1048576.rec", archive + "/1-0.rec", archive + "/2-0.rec");
         }
     }
 }

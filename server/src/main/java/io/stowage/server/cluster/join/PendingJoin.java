@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.codecs.wire.HostPort;
+import io.stowage.server.DiskFaults;
 import io.stowage.server.HostDirectory;
 import io.stowage.server.PeriodicTask;
 import io.stowage.server.ServerException;
@@ -16,11 +17,13 @@ import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.log.LossMarker;
 import io.stowage.server.cluster.members.MemberNames;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.ErrorHandler;
+import org.agrona.IoUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -181,8 +184,30 @@ final class PendingJoin {
         }
     }
 
+    /**
+     * The copy is made beside the member's own log, and a small disk cannot hold both. A majority confirms the leader without this member, so
+     * its own log has nothing that the cluster needs.
+     */
+    private void makeSpace() throws IOException {
+        final long freeBytes = ctx.directory().toFile().getUsableSpace();
+        if (freeBytes >= Math.max(ctx.journal().minFreeBytes(), DiskFaults.FULL_BYTES)) {
+            return;
+        }
+        final LogFiles files = new LogFiles(ctx.directory());
+        if (own.log().condition() != Condition.EMPTY && Files.exists(files.archive())) {
+            final String cause = "its log was deleted to make space for the leader's";
+            LOGGER.warn("member {}: {}", ctx.memberId(), cause);
+            files.markUnusable(cause);
+            own.log(LogState.unusable(cause));
+            IoUtil.delete(files.archive().toFile(), false);
+        } else if (freeBytes < DiskFaults.FULL_BYTES) {
+            throw new IOException("No space left on device");
+        }
+    }
+
     /** False if the leader was not confirmed throughout the copy. */
-    private boolean copy(final StagedCopy staged, final JoinRules.Fetch leader, final PeriodicTask task) {
+    private boolean copy(final StagedCopy staged, final JoinRules.Fetch leader, final PeriodicTask task)
+            throws IOException {
         final LogCopySource source = new LogCopySource(
                 leader.sources().stream().map(ctx.members()::member).toList(),
                 names,
@@ -200,6 +225,7 @@ final class PendingJoin {
                     return true;
                 }
                 if (copy.work() == 0) {
+                    makeSpace();
                     task.pause(1);
                 }
             }

@@ -10,6 +10,7 @@ import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.snapshot.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ public final class StagedCopy {
     /** Discards what an interrupted copy left in the member's data directory. */
     public StagedCopy(final Path directory) {
         target = new LogFiles(directory);
-        staged = new LogFiles(directory.resolve("replacement"));
+        staged = new LogFiles(directory.resolve(DiskSpace.STAGING_DIRECTORY));
         discard();
     }
 

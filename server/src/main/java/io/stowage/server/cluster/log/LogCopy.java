@@ -278,6 +278,7 @@ public final class LogCopy implements AutoCloseable {
                 .archiveDir(to.resolve(ARCHIVE).toFile())
                 .markFileDir(Path.of(aeronDirectory, MARK_DIRECTORY).toFile())
                 .controlChannelEnabled(false)
+                .lowStorageSpaceThreshold(LogRetention.ARCHIVE_MIN_FREE_BYTES)
                 .archiveClientContext(new AeronArchive.Context()
                         .controlResponseChannel("aeron:udp?endpoint=" + source.host() + ":0")
                         .credentialsSupplier(credentials())

@@ -22,7 +22,7 @@ public record LogState(Condition condition, long lastTerm, long end, String caus
         EMPTY
     }
 
-    static LogState unusable(final String cause) {
+    public static LogState unusable(final String cause) {
         return new LogState(Condition.UNUSABLE, NO_TERM, 0, cause);
     }
 }
