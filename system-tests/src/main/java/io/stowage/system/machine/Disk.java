@@ -7,6 +7,7 @@ import java.nio.file.Path;
 final class Disk {
     private static final long SIZE_BYTES = 4L << 30;
     private static final long NOT_FILLED = -1;
+    private static final long REFILL_INTERVAL_MS = 500;
 
     private final LoopFileSystem fileSystem;
     private long freeBytes = NOT_FILLED;
@@ -33,6 +34,14 @@ final class Disk {
     synchronized void fill(final long remainingBytes) {
         freeBytes = remainingBytes;
         resizeFiller();
+        if (remainingBytes == 0) {
+            // Like a runaway neighbour, it also takes the space that the member frees.
+            Thread.ofPlatform().daemon().name("filler").start(() -> {
+                while (keepFull()) {
+                    Timeline.sleep(REFILL_INTERVAL_MS);
+                }
+            });
+        }
     }
 
     void removeFiller() {
@@ -58,17 +67,25 @@ final class Disk {
         resizeFiller();
     }
 
+    private synchronized boolean keepFull() {
+        if (freeBytes == 0 && !isReadOnly) {
+            // Asking for too much also takes the blocks that are reserved for root.
+            growFiller(SIZE_BYTES);
+        }
+        return freeBytes == 0;
+    }
+
     private void resizeFiller() {
         if (isReadOnly) {
             return;
         }
-        final Path filler = fileSystem.root().resolve("filler");
-        Shell.run("rm -f \"$1\"", filler);
+        Shell.run("rm -f \"$1/filler\"", fileSystem.root());
         if (freeBytes != NOT_FILLED) {
-            // Asking for too much also takes the blocks that are reserved for root.
-            final long bytes =
-                    freeBytes == 0 ? SIZE_BYTES : fileSystem.root().toFile().getUsableSpace() - freeBytes;
-            Shell.run("fallocate -l $1 \"$2\" || test -s \"$2\"", bytes, filler);
+            growFiller(freeBytes == 0 ? SIZE_BYTES : fileSystem.root().toFile().getUsableSpace() - freeBytes);
         }
+    }
+
+    private void growFiller(final long bytes) {
+        Shell.run("cd \"$2\"; fallocate -l $1 filler || test -s filler", bytes, fileSystem.root());
     }
 }
