@@ -25,7 +25,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 public final class Workload implements AutoCloseable {
     public static final int SEGMENTS_PER_CHUNK = 4;
     /** For anything that must happen eventually. It is far above the 60 s for which starting members wait for each other. */
-    public static final Duration DEADLINE = Duration.ofSeconds(180);
+    public static final Duration DEADLINE = Duration.ofMinutes(3);
 
     private static final int CHUNKS = 3;
     private static final int MAX_PAUSE_MS = 500;
