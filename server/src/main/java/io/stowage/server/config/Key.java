@@ -189,7 +189,7 @@ public enum Key {
     JOURNAL_MIN_FREE_BYTES(
             "journal.min-free-bytes",
             size(256L << 20),
-            "Free space below which commands are refused with BUSY, before the disk is full."),
+            "Free space below which a server refuses commands with BUSY, and a member suspends its journal."),
 
     SNAPSHOT_INTERVAL_BYTES(
             "snapshot.interval-bytes",
@@ -207,7 +207,7 @@ public enum Key {
             "snapshot.journal-keep-time",
             millis(0),
             "Minimum period of journal to retain, measured from its newest entry, as in 7d; applies even beyond"
-                    + " journal-keep-bytes. 0s: retention by size only."),
+                    + " journal-keep-bytes, unless disk space is low. 0s: retention by size only."),
 
     LIMIT_NODES("limits.nodes", count(Limits.defaults().nodes()), "Maximum nodes." + Limit.NOTE),
     LIMIT_DOMAINS(
