@@ -112,8 +112,8 @@ class ClusterMetricsTest {
                     .noneMatch(line -> line.contains("MEMBER_SILENT"));
             assertThat(answered)
                     .as(
-                            "status, headroom, troubles, settings, extent managers, chunks, nodes, pools, space, balance, disks, spread, stop lock, licence")
-                    .isEqualTo(14);
+                            "status, headroom, troubles, settings, extent managers, chunks, nodes, pools, space, balance, disks, spread, stop lock, licence, members")
+                    .isEqualTo(15);
         }
     }
 
