@@ -13,7 +13,7 @@ public interface DatagramFilter {
     /** A datagram is about to be sent. Its bytes may be changed, but not its position or limit. */
     default void onSend(final ByteBuffer datagram) {}
 
-    /** Whether a datagram with data frames is passed on to Aeron. */
+    /** Whether a datagram with data frames is passed on to Aeron. Its bytes may be changed. */
     default boolean accepts(final int localPort, final UnsafeBuffer datagram, final int length) {
         return true;
     }

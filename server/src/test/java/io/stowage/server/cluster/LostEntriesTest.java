@@ -133,7 +133,7 @@ class LostEntriesTest {
             commit(cluster, "new");
             final Path counters = Files.createDirectory(directory.resolve("counters"));
             Files.copy(Path.of(cluster.member(0).aeronDirectoryName(), "cnc.dat"), counters.resolve("cnc.dat"));
-            for (final String name : List.of("crashed", "rebooted", "remounted")) {
+            for (final String name : List.of("crashed", "rebooted", "remounted", "upgraded")) {
                 final Path copy = Files.createDirectory(directory.resolve(name));
                 copy(cluster.directoryOf(0).resolve("archive"), copy.resolve("archive"));
                 Files.createDirectory(copy.resolve("cluster"));
@@ -142,9 +142,11 @@ class LostEntriesTest {
                 }
             }
             loseSince(directory.resolve("remounted"), old);
+            Files.delete(directory.resolve("upgraded/cluster/log-sync"));
 
             assertThat(recover("crashed", counters)).isEqualTo(LogState.Condition.INTACT);
             assertThat(recover("rebooted", directory.resolve("none"))).isEqualTo(LogState.Condition.INCOMPLETE);
+            assertThat(recover("upgraded", directory.resolve("none"))).isEqualTo(LogState.Condition.INCOMPLETE);
             assertThat(recover("remounted", counters)).isEqualTo(LogState.Condition.INCOMPLETE);
             assertThat(recover("rebooted", counters))
                     .as("after another restart")

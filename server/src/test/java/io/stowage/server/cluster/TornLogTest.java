@@ -60,6 +60,7 @@ class TornLogTest {
 
             // then
             assertThat(cluster.member(0).commands()).isEqualTo(died.commands() - 1);
+            assertThat(died.folder().resolve("entries-may-be-lost")).doesNotExist();
         }
     }
 

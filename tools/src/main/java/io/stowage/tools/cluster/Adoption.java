@@ -326,7 +326,7 @@ final class Adoption {
         for (final String name : OF_MEMBERS) {
             copy(from.resolve(name), merged.resolve(name));
         }
-        if (source == Source.BACKUP) {
+        if (source == Source.BACKUP && LogRecovery.run(merged, null).condition() == LogState.Condition.UNUSABLE) {
             new LogFiles(merged).allowSalvage();
         }
         final LogState log = LogRecovery.run(merged, null);

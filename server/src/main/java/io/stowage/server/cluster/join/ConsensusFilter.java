@@ -40,6 +40,7 @@ final class ConsensusFilter implements DatagramFilter {
     private final int port;
     private final OwnState own;
     private final MemberNames names;
+    private final TermGuard terms;
     private final UnsafeBuffer outgoing = new UnsafeBuffer();
 
     /** For each member, the process that has been heard without interruption for the longest time. */
@@ -49,11 +50,16 @@ final class ConsensusFilter implements DatagramFilter {
 
     private record Sender(InetAddress address, long heardAtNs) {}
 
-    ConsensusFilter(final MemberEndpoints members, final OwnState own, final MemberNames names) {
+    ConsensusFilter(final MemberEndpoints members, final OwnState own, final MemberNames names, final TermGuard terms) {
+        this.terms = terms;
         this.members = members;
         this.port = members.member(own.get().member()).consensusPort();
         this.own = own;
         this.names = names;
+    }
+
+    TermGuard terms() {
+        return terms;
     }
 
     /** From feature level 5 on, no true member runs a release that sends no tag. */
@@ -84,6 +90,9 @@ final class ConsensusFilter implements DatagramFilter {
             return true;
         }
         final long tag = datagram.getLong(DataHeaderFlyweight.RESERVED_VALUE_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        if (datagram.getInt(DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN) == STREAM) {
+            terms.correct(datagram, length, requiresTag);
+        }
         return tag == 0
                 ? !requiresTag || !isConsensusMessage(datagram, length)
                 : ClusterIdentity.tagsMatch(tag, own.tag());

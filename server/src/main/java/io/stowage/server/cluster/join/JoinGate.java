@@ -44,6 +44,7 @@ public final class JoinGate implements AutoCloseable {
     private final LogFiles files;
     private final OwnState own;
     private final ConsensusFilter filter;
+    private final TermGuard terms;
     private final ResourceStack opened = new ResourceStack();
     private final PeriodicTask task = new PeriodicTask("stowage-join", 0, this::awaitPermission, this::onError);
     private final long startNs = System.nanoTime();
@@ -75,7 +76,8 @@ public final class JoinGate implements AutoCloseable {
         } catch (final IOException e) {
             throw failure(e);
         }
-        filter = new ConsensusFilter(ctx.members(), own, names);
+        terms = new TermGuard(ctx.elections().queryTimeoutNs() + ctx.elections().longestCandidateTimeoutNs());
+        filter = new ConsensusFilter(ctx.members(), own, names, terms);
         filter.onFeatureLevel(member.featureLevel());
     }
 
@@ -127,6 +129,7 @@ public final class JoinGate implements AutoCloseable {
                 Math.max(2 * shortestNs, ctx.elections().startupCanvassTimeoutNs() - (System.nanoTime() - startNs));
         return time -> {
             own.observe(module);
+            terms.observe(module);
             module.startupCanvassTimeoutNs(current.hasAllVoters() ? shortestNs : remainingNs);
         };
     }
@@ -180,6 +183,7 @@ public final class JoinGate implements AutoCloseable {
 
     private void startMember() throws IOException {
         files.beginRun(ctx.syncLevel());
+        terms.onStart(files.votedTerm().orElse(LogState.NO_TERM));
         own.markStarting();
         member.start(opened);
     }

@@ -113,6 +113,20 @@ record JoinRules(
                 .reduce(own.votedTerm(), Math::max);
     }
 
+    /** Whether this member, as the leader of a term, has no majority without a member that has voted in a later term. */
+    boolean needsLaterVoter(final long term) {
+        final List<PeerState> voters = peers.stream()
+                .filter(own::isOfSameCluster)
+                .filter(PeerState::isVoting)
+                .toList();
+        return voters.stream().anyMatch(peer -> !peer.hasLeader() && peer.votedTerm() > term)
+                && 1
+                                + voters.stream()
+                                        .filter(peer -> peer.hasLeader() && peer.term() == term)
+                                        .count()
+                        < majority();
+    }
+
     /** The identity that a majority shares and this member does not. */
     Optional<ClusterIdentity> foreignMajority() {
         final List<PeerState> foreign =

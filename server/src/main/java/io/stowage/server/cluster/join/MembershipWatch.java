@@ -106,6 +106,7 @@ final class MembershipWatch implements AutoCloseable {
             probe.ask(own.get());
             final JoinRules rules = rules();
             hasAllVoters = rules.hasAllVoters();
+            filter.terms().review(rules, System.nanoTime());
             reportForeignMembers(rules);
             if (rules.own().hasLeader()) {
                 hadLeaderAtNs = System.nanoTime();

@@ -225,7 +225,9 @@ final class PendingJoin {
                     return true;
                 }
                 if (copy.work() == 0) {
-                    makeSpace();
+                    if (leader.term() != LogState.NO_TERM || copy.hasSource()) {
+                        makeSpace();
+                    }
                     task.pause(1);
                 }
             }

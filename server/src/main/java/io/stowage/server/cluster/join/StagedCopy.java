@@ -7,6 +7,7 @@ import io.stowage.server.cluster.log.LogCopySource;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.LogRecovery;
 import io.stowage.server.cluster.log.LogState;
+import io.stowage.server.cluster.log.TermHistory;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.cluster.members.MemberNames;
@@ -69,6 +70,7 @@ public final class StagedCopy {
 
     /** A crash at any step leaves the old log, an empty member, or the new log. */
     void install(final ClusterIdentity identity, final long votedTerm, final ListedHosts hosts) throws IOException {
+        TermHistory.complete(staged);
         identity.write(staged);
         staged.abstainUpTo(votedTerm);
         if (hosts.generation() > 0) {

@@ -122,6 +122,11 @@ public final class LogCopy implements AutoCloseable {
         return workCount;
     }
 
+    /** Whether a member has agreed to serve the copy. */
+    public boolean hasSource() {
+        return events.hasSource();
+    }
+
     /** Whether all is there that the member had recorded when the copy of its log began. */
     public boolean isComplete() {
         return target != UNKNOWN && position() >= target;

@@ -46,6 +46,10 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
     @Override
     public void onLiveLogProgress(final long recordingId, final long recordingPosCounterId, final long logPosition) {}
 
+    boolean hasSource() {
+        return source != null;
+    }
+
     boolean isRefused() {
         return refusals >= REFUSALS_BELIEVED;
     }

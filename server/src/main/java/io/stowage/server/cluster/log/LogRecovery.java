@@ -103,7 +103,7 @@ public final class LogRecovery {
                 .mapToLong(entry ->
                         entry.type == RecordingLog.ENTRY_TYPE_TERM ? entry.termBaseLogPosition : entry.logPosition)
                 .reduce(log.stop(), Math::max);
-        final long tornBytes = log.isOpen() ? log.writtenBeyond(end) : 0;
+        final long tornBytes = wasFlushed && log.isOpen() ? log.writtenBeyond(end) : 0;
         final List<Entry> keptTerms =
                 terms.stream().filter(term -> term.termBaseLogPosition <= end).toList();
         if (keptTerms.isEmpty() || (wasFlushed && (end < knownEnd || tornBytes > LONGEST_WRITE_BYTES))) {
@@ -116,9 +116,8 @@ public final class LogRecovery {
                     "it has no readable snapshot for its log, which runs from position " + log.start() + " to " + end);
         }
 
-        // A partial write was never acknowledged, but it cannot be told from damage to entries that were.
-        if (end < knownEnd
-                || (log.isOpen() && (tornBytes > 0 || (sync != null && !wasFlushed)) && end < lastRecorded(log))) {
+        // In a flushed log, a torn write was never acknowledged. Earlier releases did not record whether they flushed.
+        if (end < knownEnd || (log.isOpen() && (wasFlushed ? !log.isUnwrittenAt(end) : end < lastRecorded(log)))) {
             files.write(
                     LogFiles.INCOMPLETE,
                     "its log ends at position " + end + " and may lack newer entries, as after a power cut");
@@ -173,7 +172,8 @@ public final class LogRecovery {
      * from a power cut. {@link Long#MAX_VALUE} if it is not known.
      */
     private long lastRecorded(final Recording recording) {
-        if (aeronDirectory == null || !LogFiles.unflushedInThisBoot().equals(sync)) {
+        if (aeronDirectory == null
+                || (sync != null && !LogFiles.unflushedInThisBoot().equals(sync))) {
             return Long.MAX_VALUE;
         }
         MappedByteBuffer mapping = null;

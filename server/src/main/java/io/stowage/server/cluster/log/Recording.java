@@ -14,6 +14,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.function.ObjIntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,6 +32,7 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
 
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
     private static final int READ_BYTES = 256 << 10;
+    private static final int SECTOR_BYTES = 512;
 
     boolean isOpen() {
         return stop < 0;
@@ -38,6 +40,11 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
 
     /** The position of the first missing or damaged frame at or after {@code from}, which must be the start of a frame. */
     long validEnd(final long from) throws IOException {
+        return scan(from, (block, offset) -> {});
+    }
+
+    /** As {@link #validEnd}, and passes each valid frame to a visitor. */
+    long scan(final long from, final ObjIntConsumer<UnsafeBuffer> frames) throws IOException {
         final long limit = isOpen() ? Long.MAX_VALUE : stop;
         final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
         long position = Math.min(from, limit);
@@ -47,6 +54,7 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
             final UnsafeBuffer block = new UnsafeBuffer(bytes, 0, read(position, bytes));
             int length;
             while (position < limit && (length = frameLength(block, (int) (position - before), position)) > 0) {
+                frames.accept(block, (int) (position - before));
                 position += length;
             }
         } while (position > before);
@@ -74,6 +82,25 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
                 && CHECKSUM.compute(block.addressOffset(), offset + HEADER, length - HEADER)
                         == FrameDescriptor.frameSessionId(block, offset);
         return isValid ? length : 0;
+    }
+
+    /** Whether the invalid frame at a position overlaps a sector that was never written, as opposed to a damaged or missing one. */
+    boolean isUnwrittenAt(final long position) throws IOException {
+        if (segment(position).toFile().length() < segmentLength) {
+            return false;
+        }
+        final ByteBuffer bytes = ByteBuffer.allocate(READ_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        read(position, bytes);
+        final int length = Math.clamp(bytes.getInt(0), HEADER, READ_BYTES - SECTOR_BYTES);
+        int from = 0;
+        while (from < length) {
+            final int count = SECTOR_BYTES - (int) ((position + from) % SECTOR_BYTES);
+            if (bytes.slice(from, count).equals(ByteBuffer.allocate(count))) {
+                return true;
+            }
+            from += count;
+        }
+        return false;
     }
 
     /** The checksum of the first frame. */
@@ -108,12 +135,18 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
     /** Durably erases everything from a position on, so that no old frame can reappear behind new ones. */
     void truncate(final long position) throws IOException {
         for (final long base : segmentsFrom(position)) {
-            if (base >= position) {
+            if (base > position) {
                 Files.delete(segment(base));
                 continue;
             }
             try (RandomAccessFile file = new RandomAccessFile(segment(base).toFile(), "rw")) {
-                file.setLength(position - base);
+                final byte[] zeros = new byte[READ_BYTES];
+                file.seek(position - base);
+                for (long left = Math.min(writtenBeyond(position), base + segmentLength - position);
+                        left > 0;
+                        left -= zeros.length) {
+                    file.write(zeros, 0, (int) Math.min(left, zeros.length));
+                }
                 file.setLength(segmentLength);
                 file.getChannel().force(true);
             }

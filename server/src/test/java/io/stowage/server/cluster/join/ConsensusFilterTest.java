@@ -92,7 +92,8 @@ class ConsensusFilterTest {
     }
 
     private static ConsensusFilter filterOf(final ClusterIdentity identity) {
-        return new ConsensusFilter(MEMBERS, stateOf(identity), new MemberNames(MEMBERS, ListedHosts.NONE));
+        return new ConsensusFilter(
+                MEMBERS, stateOf(identity), new MemberNames(MEMBERS, ListedHosts.NONE), new TermGuard(0));
     }
 
     private static OwnState stateOf(final ClusterIdentity identity) {

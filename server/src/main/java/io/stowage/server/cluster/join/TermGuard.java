@@ -1,0 +1,179 @@
+package io.stowage.server.cluster.join;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.codecs.AppendPositionDecoder;
+import io.aeron.cluster.codecs.CanvassPositionDecoder;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
+import io.aeron.cluster.codecs.RequestVoteDecoder;
+import io.aeron.cluster.service.Cluster;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.stowage.server.cluster.log.LogState;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.BitUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Enforces two rules of Raft that Aeron Cluster 1.51 does not, by correcting incoming messages in the media driver.
+ *
+ * <ul>
+ *   <li>A leader commits only what a majority has in its own term. Aeron also counts the position that a deposed leader reports for
+ *       its old, uncommitted entries. Such a position is lowered to the start of the current term.
+ *   <li>A member that has voted does not follow a leader of an earlier term, whose new entries the winner would truncate. It may if a
+ *       majority still follows that leader after the ballot. A leader that needs such a member for its majority steps down.
+ * </ul>
+ */
+final class TermGuard {
+    /** No message has this template, so Aeron skips it. */
+    private static final short IGNORED = 0;
+
+    private static final long NONE = LogState.NO_TERM;
+
+    private final long settleNs;
+    private final AtomicLong oldestTermToFollow = new AtomicLong(NONE);
+
+    // Written by the consensus module's thread.
+    private volatile long ledTerm = NONE;
+    private volatile boolean isElected;
+    private volatile RecordingLog.@Nullable Entry openTerm;
+    private long votedTerm = NONE;
+
+    // Written by the thread that calls review.
+    private volatile long termToEnd = NONE;
+    private long reviewedTerm = NONE;
+    private long reviewedSinceNs;
+    private long unopposedAtNs = System.nanoTime();
+
+    /** After {@code settleNs}, a ballot has ended and all current replies are newer than it. */
+    TermGuard(final long settleNs) {
+        this.settleNs = settleNs;
+    }
+
+    /** Before the first consensus module starts. It is not stored for whom the member voted, so it may have been another. */
+    void onStart(final long storedTerm) {
+        votedTerm = storedTerm;
+        oldestTermToFollow.set(storedTerm);
+    }
+
+    /** Called in each duty cycle of the consensus module. It allocates nothing. */
+    void observe(final ConsensusModule.Context module) {
+        final long step = module.electionStateCounter().getPlain();
+        final boolean isClosed = step == ElectionState.CLOSED.code();
+        if (isClosed && isElected) {
+            return;
+        }
+        if (module.clusterNodeRoleCounter().getPlain() != Cluster.Role.LEADER.code()) {
+            ledTerm = NONE;
+            openTerm = null;
+        } else if (step >= ElectionState.LEADER_READY.code()) {
+            final RecordingLog.Entry term = module.recordingLog().findLastTerm();
+            ledTerm = term.leadershipTermId;
+            openTerm = term;
+        } else if (ledTerm == NONE) {
+            ledTerm = votedTerm;
+        }
+        final long stored = module.nodeStateFile().candidateTerm().candidateTermId();
+        // Its own failed candidacy elects nobody.
+        if (stored != votedTerm && step >= ElectionState.FOLLOWER_BALLOT.code()) {
+            oldestTermToFollow.set(stored);
+        }
+        votedTerm = stored;
+        isElected = isClosed;
+    }
+
+    /** Resolves a conflict between a leader and a member that has voted in a later term. */
+    void review(final JoinRules rules, final long nowNs) {
+        final long oldest = oldestTermToFollow.get();
+        if (oldest != reviewedTerm) {
+            reviewedTerm = oldest;
+            reviewedSinceNs = nowNs;
+        } else if (nowNs - reviewedSinceNs > settleNs) {
+            rules.confirmedLeader()
+                    .ifPresent(leader -> oldestTermToFollow.compareAndSet(oldest, Math.min(oldest, leader.term())));
+        }
+        final long led = ledTerm;
+        if (led == NONE || !rules.needsLaterVoter(led)) {
+            unopposedAtNs = nowNs;
+        }
+        termToEnd = nowNs - unopposedAtNs > settleNs ? led : NONE;
+    }
+
+    /**
+     * Corrects the messages in a datagram of the consensus stream.
+     *
+     * @param leadersStepDown false while a leader may run an earlier release, which would wait for this member for ever.
+     */
+    void correct(final UnsafeBuffer datagram, final int length, final boolean leadersStepDown) {
+        int frame = 0;
+        while (frame + DataHeaderFlyweight.HEADER_LENGTH < length) {
+            final int frameLength = FrameDescriptor.frameLength(datagram, frame);
+            if (frameLength <= 0 || frameLength > length - frame) {
+                return;
+            }
+            final int header = frame + DataHeaderFlyweight.HEADER_LENGTH;
+            final int bodyLength = frame + frameLength - header - MessageHeaderDecoder.ENCODED_LENGTH;
+            if (bodyLength > 0 && FrameDescriptor.frameFlags(datagram, frame) == FrameDescriptor.UNFRAGMENTED) {
+                correctMessage(datagram, header, bodyLength, leadersStepDown);
+            }
+            frame += BitUtil.align(frameLength, FrameDescriptor.FRAME_ALIGNMENT);
+        }
+    }
+
+    private void correctMessage(
+            final UnsafeBuffer buffer, final int header, final int bodyLength, final boolean leadersStepDown) {
+        final int templateOffset = header + MessageHeaderDecoder.templateIdEncodingOffset();
+        final int template = buffer.getShort(templateOffset, LITTLE_ENDIAN);
+        final int body = header + MessageHeaderDecoder.ENCODED_LENGTH;
+        if (template == AppendPositionDecoder.TEMPLATE_ID && bodyLength >= AppendPositionDecoder.BLOCK_LENGTH) {
+            limitPosition(
+                    buffer,
+                    body + AppendPositionDecoder.leadershipTermIdEncodingOffset(),
+                    body + AppendPositionDecoder.logPositionEncodingOffset());
+        } else if (template == CanvassPositionDecoder.TEMPLATE_ID
+                && bodyLength >= CanvassPositionDecoder.BLOCK_LENGTH) {
+            limitPosition(
+                    buffer,
+                    body + CanvassPositionDecoder.logLeadershipTermIdEncodingOffset(),
+                    body + CanvassPositionDecoder.logPositionEncodingOffset());
+            stepDownIfDue(buffer, templateOffset, body);
+        } else if (template == NewLeadershipTermDecoder.TEMPLATE_ID
+                && bodyLength >= NewLeadershipTermDecoder.BLOCK_LENGTH
+                && leadersStepDown
+                && buffer.getLong(body + NewLeadershipTermDecoder.leadershipTermIdEncodingOffset(), LITTLE_ENDIAN)
+                        < oldestTermToFollow.get()) {
+            buffer.putShort(templateOffset, IGNORED, LITTLE_ENDIAN);
+        }
+    }
+
+    private void limitPosition(final UnsafeBuffer buffer, final int termOffset, final int positionOffset) {
+        final RecordingLog.Entry term = openTerm;
+        if (term != null
+                && buffer.getLong(termOffset, LITTLE_ENDIAN) != term.leadershipTermId
+                && buffer.getLong(positionOffset, LITTLE_ENDIAN) > term.termBaseLogPosition) {
+            buffer.putLong(positionOffset, term.termBaseLogPosition, LITTLE_ENDIAN);
+        }
+    }
+
+    /**
+     * Aeron has no call to step down. An elected leader does so on a vote request, which has the layout of a canvass, and one that is
+     * still in its election on a canvass from a later term.
+     */
+    private void stepDownIfDue(final UnsafeBuffer canvass, final int templateOffset, final int body) {
+        final long term = termToEnd;
+        if (term == NONE || term != ledTerm) {
+            return;
+        }
+        if (isElected) {
+            canvass.putShort(templateOffset, (short) RequestVoteDecoder.TEMPLATE_ID, LITTLE_ENDIAN);
+            canvass.putLong(body + RequestVoteDecoder.candidateTermIdEncodingOffset(), term + 1, LITTLE_ENDIAN);
+        } else {
+            canvass.putLong(body + CanvassPositionDecoder.logLeadershipTermIdEncodingOffset(), term + 1, LITTLE_ENDIAN);
+        }
+    }
+}
