@@ -79,8 +79,13 @@ record Answers(List<String> questions, List<JsonNode> replies) {
             for (int i = 0; i < then.size(); i++) {
                 compare(query, where + '[' + i + ']', then.get(i), now.get(i), corrections, changes);
             }
-        } else if (!then.equals(now)) {
+        } else if (!then.equals(now) && !isRaisedByRestore(where, then, now)) {
             changes.add(where + ": then " + then + ", now " + now);
         }
+    }
+
+    /** An unpacked recording is a copy, and starting on a copy outdates all spread reports once. */
+    private static boolean isRaisedByRestore(final String where, final JsonNode then, final JsonNode now) {
+        return where.endsWith(" safetyVersion") && now.isNumber() && now.longValue() == then.longValue() + 1;
     }
 }
