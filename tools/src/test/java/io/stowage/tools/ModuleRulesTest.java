@@ -93,13 +93,15 @@ class ModuleRulesTest {
         noClasses()
                 .that()
                 .resideInAPackage("io.stowage.server.door")
+                .and()
+                .haveNameNotMatching(".*\\.(LogCopy|MemberNames|MemberAddresses)")
                 .should()
                 .dependOnClassesThat()
                 .areAssignableTo(HostContext.class)
                 .check(STOWAGE);
     }
 
-    /** What serves clients shares no code with them but the schema's. The door for TLS is itself a client of its host. */
+    /** What serves clients shares no code with them but the schema's. The TLS listener is itself a client of its host, and a member is a client of the others when it resolves their names or copies their log. */
     @Test
     void shouldUseTheSdkInAServerOnlyToTellOfTheStateAndAtTheDoor() {
         noClasses()

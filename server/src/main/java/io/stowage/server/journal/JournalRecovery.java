@@ -36,7 +36,7 @@ final class JournalRecovery {
     /**
      * Recovers.
      *
-     * @param directory     of the journal, which the caller owns.
+     * @param lock          on the journal's directory.
      * @param firstPosition where the log begins if there is none yet.
      * @throws JournalDamagedException if a valid batch follows something that is not one, or a cycle file is missing.
      * @throws JournalException        if the files cannot be read or written.

@@ -242,7 +242,7 @@ class FullDisksTest {
             try {
                 disks.add(SmallDisk.mountOver(directory, diskBytes[id]));
             } catch (final IOException cannot) {
-                abort(cannot.getMessage());
+                abort(String.valueOf(cannot.getMessage()));
             }
         }
         return new TestCluster(scratch, diskBytes.length, Secrets.NONE);

@@ -52,7 +52,7 @@ record PeerState(
 
     /** An empty member knows only the UUID from its configuration. */
     boolean isOfSameCluster(final PeerState other) {
-        return condition == Condition.EMPTY || other.condition == Condition.EMPTY
+        return (condition == Condition.EMPTY || other.condition == Condition.EMPTY)
                 ? identity.cluster().equals(other.identity.cluster())
                 : identity.matches(other.identity);
     }

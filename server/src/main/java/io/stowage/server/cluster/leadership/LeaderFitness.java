@@ -125,7 +125,7 @@ final class LeaderFitness {
         // If the leader's certificate lacks its name too, clients may well use other names.
         final boolean isNameAcceptable =
                 !other.certificateLacksName() || (own.certificateLacksName() && fault != Fault.CERTIFICATE_NAME);
-        final boolean isFastEnough = fault == Fault.DISK_SLOW || fault == Fault.DISK_HUNG
+        final boolean isFastEnough = (fault == Fault.DISK_SLOW || fault == Fault.DISK_HUNG)
                 ? other.flushMicros() <= own.flushMicros() / FLUSH_FACTOR
                 : other.flushMicros() < FLUSH_FACTOR * FlushLatency.SLOW_MICROS;
         return other.member() != own.member()

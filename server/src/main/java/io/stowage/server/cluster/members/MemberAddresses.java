@@ -144,7 +144,7 @@ public final class MemberAddresses implements AutoCloseable {
             return addresses;
         } catch (final IOException | IllegalArgumentException e) {
             LOGGER.warn("{} cannot be read, so this start needs DNS: {}", file, e.toString());
-            return Map.of();
+            return new TreeMap<>();
         }
     }
 

@@ -48,7 +48,7 @@ public final class LocalStatus {
                 isDrained |= frames == 0 && subscription.isConnected() && subscription.poll(DISCARD, 1) == 0;
                 idle.idle(frames + aeron.conductorAgentInvoker().invoke());
             }
-            return statuses;
+            return List.copyOf(statuses);
         } catch (final RuntimeException hasStopped) {
             return List.of();
         }

@@ -63,7 +63,7 @@ final class StatusFrame {
         while (rows.hasNext() && reply.limit() + ROW_LENGTH <= offset + length) {
             statuses.add(MemberStatus.of(rows.next()));
         }
-        return statuses;
+        return List.copyOf(statuses);
     }
 
     static void writeRows(final MemberStatusReplyEncoder reply, final List<MemberStatus> statuses) {
