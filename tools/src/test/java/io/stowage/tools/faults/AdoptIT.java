@@ -9,8 +9,10 @@ import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import io.stowage.tools.Program;
 import io.stowage.tools.ServerProcess;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -66,6 +68,31 @@ class AdoptIT {
             serveAsMembers(clients, random, "fewer", 3);
             adopt(scratch.resolve("fewer").resolve("member-0"), "alone", 0);
             serveAlone(clients, random, scratch.resolve("alone"), false);
+        }
+    }
+
+    @Test
+    @Timeout(300)
+    void shouldRestoreAMemberWhoseSnapshotWasNotFlushed() throws IOException {
+        final Path members = scratch.resolve("members");
+        final String member = members.resolve("member-0").toString();
+        final String restored = scratch.resolve("restored").toString();
+        ServerProcess.run(Program.present(), "init", "--dir", members.toString(), "--members", endpoints(1));
+        try (ServerProcess server = run("serve", "--dir", member)) {
+            server.await("member 0 of cluster ");
+            ServerProcess.run(Program.present(), "pool", "create", "survivor", "--dir", member, "--timeout", "60");
+            ServerProcess.run(Program.present(), "cluster", "snapshot", "--dir", member, "--timeout", "60");
+        }
+        // Recording 0 is the log, and the others are the parts of the snapshot.
+        Files.write(Path.of(member, "archive", "1-0.rec"), new byte[0], StandardOpenOption.TRUNCATE_EXISTING);
+
+        final ServerProcess restore = run("cluster", "restore", "--from", member, "--dir", restored);
+
+        assertThat(restore.awaitExit()).as("%s", restore.output()).isZero();
+        try (ServerProcess server = run("serve", "--dir", restored, "--port", "0")) {
+            server.await("serving cluster ");
+            assertThat(ServerProcess.run(Program.present(), "pool", "list", "--dir", restored, "--timeout", "60"))
+                    .contains("survivor");
         }
     }
 
