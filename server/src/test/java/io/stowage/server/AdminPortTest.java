@@ -2,7 +2,6 @@ package io.stowage.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aeron.CncFileDescriptor;
 import io.stowage.codecs.Role;
 import io.stowage.server.admin.AdminServer;
 import io.stowage.server.admin.AdminSettings;
@@ -20,7 +19,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -175,7 +173,7 @@ class AdminPortTest {
         try (StandaloneServer server = StandaloneServer.launch(context())) {
             assertThat(metrics(server)).containsEntry("stowage_errors_total", 0.0);
 
-            Files.delete(Path.of(server.aeronDirectoryName(), CncFileDescriptor.CNC_FILE));
+            TestServers.causeDriverError(server.aeronDirectoryName());
 
             while (metrics(server).getOrDefault("stowage_errors_total", 0.0) == 0) {
                 TimeUnit.MILLISECONDS.sleep(100);

@@ -1,11 +1,15 @@
 package io.stowage.server;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aeron.Aeron;
+import io.aeron.exceptions.AeronException;
 import io.stowage.engine.Limits;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** Settings of small servers, for tests on shared machines. */
-final class TestServers {
+public final class TestServers {
     private TestServers() {}
 
     /** A server with small buffers and generous time-outs, on IPC and on a free UDP port of loopback. */
@@ -34,5 +38,13 @@ final class TestServers {
 
     static StandaloneServer launch(final Path directory) {
         return StandaloneServer.launch(context(directory));
+    }
+
+    /** Makes a media driver log an error that does not stop its host. */
+    public static void causeDriverError(final String aeronDirectory) {
+        try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(aeronDirectory))) {
+            assertThatThrownBy(() -> aeron.addPublication("aeron:ipc?term-length=1", 1))
+                    .isInstanceOf(AeronException.class);
+        }
     }
 }

@@ -16,6 +16,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.IntFunction;
@@ -90,6 +91,21 @@ class MemberJoinTest {
             assertThat(directory.resolve("twin/cluster")).doesNotExist();
             createPool(cluster, "later");
             awaitCaughtUp(cluster, 2);
+        }
+    }
+
+    @Test
+    void shouldRefuseToJoinWithAnOutdatedMemberSecret() {
+        final SecureRandom random = new SecureRandom();
+        final Secrets outdated = Secrets.generate(random).withMembers(random, List.of(0, 1, 2));
+        try (TestCluster cluster =
+                new TestCluster(directory, 3, outdated.withMembers(random, List.of(0, 1, 2))).startAll()) {
+            awaitCaughtUp(cluster, 0, 1, 2);
+            cluster.stop(2);
+            IoUtil.delete(cluster.directoryOf(2).toFile(), false);
+
+            assertThat(failureOf(cluster, cluster.context(2).secrets(outdated)))
+                    .contains("rejects the secret of member 2");
         }
     }
 

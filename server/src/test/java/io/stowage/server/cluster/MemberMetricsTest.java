@@ -3,17 +3,16 @@ package io.stowage.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aeron.CncFileDescriptor;
 import io.aeron.security.AuthenticationException;
 import io.stowage.codecs.Role;
 import io.stowage.server.DatagramChunks;
+import io.stowage.server.TestServers;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.session.Secrets;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Objects;
@@ -50,7 +49,7 @@ class MemberMetricsTest {
                     .contains("\nstowage_leader 1.0\n", "\nstowage_errors_total 0.0\n")
                     .doesNotContain("\nstowage_commands_total 0.0\n", "\nstowage_batch_seconds_count 0\n");
 
-            Files.delete(Path.of(member.aeronDirectoryName(), CncFileDescriptor.CNC_FILE));
+            TestServers.causeDriverError(member.aeronDirectoryName());
             cluster.await(
                     () -> !get(member, "/metrics").contains("\nstowage_errors_total 0.0\n"),
                     "the error is not counted");

@@ -80,6 +80,10 @@ public final class Cluster {
                 files,
                 restored,
                 Network.memberList());
+        // A restore gives the members new secrets, which their replacements need.
+        for (final Machine machine : machines) {
+            Shell.run("cp $1/member-$2/secrets $3", restored, machine.id(), initialFiles(machine));
+        }
         start(restored);
     }
 

@@ -15,7 +15,9 @@ import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.log.LossMarker;
+import io.stowage.server.cluster.log.RecordedLog;
 import io.stowage.server.cluster.members.MemberNames;
+import io.stowage.server.cluster.session.MemberCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
@@ -33,6 +35,7 @@ final class PendingJoin {
     private static final long CHECK_INTERVAL_MS = 50;
     private static final long RETRY_PAUSE_MS = 1_000;
     private static final long COPY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long SECRET_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long LOG_DELAY_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** Nothing is published on this stream. */
@@ -154,7 +157,23 @@ final class PendingJoin {
         }
     }
 
+    /** The copy needs only the operator's secret. A member with a wrong secret of its own would join, and fail in a later election. */
+    private void requireAcceptedSecret(final int source) {
+        if (ctx.canProveItself()
+                && RecordedLog.rejects(
+                        ctx.media().aeronDirectoryName(),
+                        ctx.members().member(source).archive(),
+                        ctx.members().member(ctx.memberId()).host(),
+                        SECRET_TIMEOUT_NS,
+                        new MemberCredentials(ctx.clusterId(), ctx.memberId(), ctx.sessions()))) {
+            throw new ServerException(
+                    "member " + source + " rejects the secret of member " + ctx.memberId()
+                            + ", which a rotation, restore or adopt may have replaced; copy the file 'secrets' from another member");
+        }
+    }
+
     private boolean fetch(final JoinRules.Fetch leader, final PeriodicTask task) throws IOException {
+        leader.sources().forEach(this::requireAcceptedSecret);
         awaited = "the state, which it is fetching from the leader";
         LOGGER.info(
                 "member {} fetches the state from the leader, because {}",

@@ -69,6 +69,23 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
         }
     }
 
+    /** Whether a member's archive replies, and rejects these credentials. The parameters are those of {@link #ask}. */
+    public static boolean rejects(
+            final String aeronDirectoryName,
+            final String archiveEndpoint,
+            final String host,
+            final long timeoutNs,
+            final CredentialsSupplier credentials) {
+        try {
+            connect(aeronDirectoryName, archiveEndpoint, host, timeoutNs, credentials)
+                    .close();
+            return false;
+        } catch (final AeronException e) {
+            return e instanceof ArchiveException refused
+                    && refused.errorCode() == ArchiveException.AUTHENTICATION_REJECTED;
+        }
+    }
+
     private static AeronArchive connect(
             final String aeronDirectoryName,
             final String archiveEndpoint,

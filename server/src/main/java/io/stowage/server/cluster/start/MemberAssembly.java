@@ -31,6 +31,7 @@ import io.stowage.server.cluster.datagram.MemberDoor;
 import io.stowage.server.cluster.join.JoinGate;
 import io.stowage.server.cluster.join.Participant;
 import io.stowage.server.cluster.leadership.BallotBackoff;
+import io.stowage.server.cluster.leadership.CatchUpBackoff;
 import io.stowage.server.cluster.leadership.HandOver;
 import io.stowage.server.cluster.leadership.HandOverHost;
 import io.stowage.server.cluster.leadership.MaintenanceWatch;
@@ -276,8 +277,9 @@ public final class MemberAssembly implements AutoCloseable {
                         .terminationHook(this::onTerminated)));
         joined.keep(gate::onLeft);
         return joined.keep(ConsensusModule.launch(contexts.consensus(() -> figures.position() > 0)
-                .clusterTimeConsumerSupplier(
-                        module -> BallotBackoff.of(module, ctx.elections()).andThen(gate.observer(module)))
+                .clusterTimeConsumerSupplier(module -> BallotBackoff.of(module, ctx.elections())
+                        .andThen(new CatchUpBackoff(module))
+                        .andThen(gate.observer(module)))
                 .threadFactory(coreThreads())
                 .errorHandler(gate::onConsensusError)
                 .terminationHook(this::onTerminated)));
