@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -160,8 +161,17 @@ public final class DoctoredSnapshot {
         int done = 0;
         for (int i = 0; i < message.offsets.size(); i++) {
             System.arraycopy(frame, done, bytes, message.offsets.get(i), message.lengths.get(i));
+            updateChecksum(message.offsets.get(i), message.lengths.get(i));
             done += message.lengths.get(i);
         }
+    }
+
+    /** Otherwise the member would find the snapshot damaged, and fetch the leader's. */
+    private void updateChecksum(final int payload, final int length) {
+        final CRC32C checksum = new CRC32C();
+        checksum.update(bytes, payload, BitUtil.align(length, FrameDescriptor.FRAME_ALIGNMENT));
+        FrameDescriptor.frameSessionId(
+                new UnsafeBuffer(bytes), payload - DataHeaderFlyweight.HEADER_LENGTH, (int) checksum.getValue());
     }
 
     private int type(final Message message) {
