@@ -54,6 +54,7 @@ class FullDisksTest {
     }
 
     @Test
+    @Tag("long")
     void shouldWriteSeveralTimesTheSizeOfTheDisks() throws IOException {
         try (TestCluster cluster = start(DISK_BYTES, DISK_BYTES, DISK_BYTES);
                 RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
@@ -64,6 +65,7 @@ class FullDisksTest {
     }
 
     @Test
+    @Tag("long")
     void shouldTakeEarlySnapshotsForAFollower() throws IOException {
         try (TestCluster cluster = start(4 * DISK_BYTES, 4 * DISK_BYTES, 4 * DISK_BYTES);
                 RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
