@@ -93,8 +93,6 @@ class ModuleRulesTest {
         noClasses()
                 .that()
                 .resideInAPackage("io.stowage.server.door")
-                .and()
-                .haveNameNotMatching(".*\\.(LogCopy|MemberNames|MemberAddresses)")
                 .should()
                 .dependOnClassesThat()
                 .areAssignableTo(HostContext.class)
@@ -110,6 +108,8 @@ class ModuleRulesTest {
                 .and()
                 .resideOutsideOfPackages(
                         "io.stowage.server.admin", "io.stowage.server.health", "io.stowage.server.door")
+                .and()
+                .haveNameNotMatching(".*\\.(LogCopy|MemberNames|MemberAddresses)")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.stowage.client..")

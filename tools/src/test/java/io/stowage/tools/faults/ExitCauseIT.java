@@ -120,7 +120,7 @@ class ExitCauseIT {
         try {
             return LoopFileSystem.create(scratch, "ext4", 256 << 20);
         } catch (final IOException cannot) {
-            return abort(cannot.getMessage());
+            return abort(String.valueOf(cannot.getMessage()));
         }
     }
 

@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
  * Notices a member that gets nowhere in an election. Aeron Cluster has no time limit where it waits for the service, as for a snapshot
  * that a member meets while it catches up.
  *
- * <p>Only a member that follows a known leader is to begin again. No vote depends on it then, and it keeps its log, as in any restart.
+ * <p>A member begins again if it follows a known leader, or has won a ballot and waits for its followers to copy the log: Aeron never
+ * leaves that step if they elect another leader meanwhile. The member keeps its log and its vote, as in any restart.
  * Each time it gets twice as long, so a step that is merely slow ends one day. Belongs to one thread.
  */
 final class JoinWatch {
@@ -60,7 +61,7 @@ final class JoinWatch {
             return Verdict.WAIT;
         }
         stoodNs += passedNs;
-        stoodFollowingNs += FOLLOWING.contains(step) ? passedNs : 0;
+        stoodFollowingNs += (FOLLOWING.contains(step) || step == ElectionState.LEADER_LOG_REPLICATION) ? passedNs : 0;
         if (stoodFollowingNs >= patienceNs) {
             patienceNs *= 2;
             stoodFollowingNs = 0;

@@ -44,6 +44,13 @@ class JoinWatchTest {
     }
 
     @Test
+    void shouldBeginAgainIfNobodyFollowsTheWinnerOfABallot() {
+        stand(ElectionState.LEADER_LOG_REPLICATION, 60);
+
+        assertThat(verdicts).endsWith("60 BEGIN_AGAIN");
+    }
+
+    @Test
     void shouldNoticeAMemberThatGoesRoundInCircles() {
         for (int round = 0; round < 30; round++) {
             stand(ElectionState.CANVASS, 1);
