@@ -137,7 +137,10 @@ public final class Injector implements Runnable {
         final Repair restart = wiped.reinstall(cluster.initialFiles(wiped));
         final Repair wipedToComplete = network.disconnect(wiped.id(), complete.id());
         laggingToWiped.and(restart).run();
-        Timeline.await(Duration.ofSeconds(20), wiped::isListening);
+        // On a busy machine, the admin listener opens long before the member could vote.
+        Timeline.await(
+                Duration.ofMinutes(1),
+                () -> wiped.isReady() || wiped.readiness().contains("waits for a leader"));
         return laggingToComplete.and(wipedToComplete);
     }
 
