@@ -70,7 +70,9 @@ final class Servers implements AutoCloseable {
     private void awaitNewestLevel() {
         final long raisedMs =
                 awaitStatus("level", RulesLevel.NEWEST).get("time").longValue();
-        awaitStatus("time", raisedMs + MORE_THAN_A_TICK_MS);
+        // A server raises the level during startup, which may be seconds before it begins to count towards a tick.
+        final long servingMs = awaitStatus("time", raisedMs + 1).get("time").longValue();
+        awaitStatus("time", servingMs + MORE_THAN_A_TICK_MS);
     }
 
     private JsonNode awaitStatus(final String field, final long least) {
