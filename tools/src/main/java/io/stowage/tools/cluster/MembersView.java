@@ -7,6 +7,7 @@ import io.aeron.cluster.ClusterTool;
 import io.aeron.exceptions.DriverTimeoutException;
 import io.stowage.client.MemberAnswer;
 import io.stowage.server.MediaDriverProcess;
+import io.stowage.server.cluster.members.LeaderWatch;
 import io.stowage.server.cluster.members.MembersQuery;
 import io.stowage.tools.settings.MemberFiles;
 import java.io.File;
@@ -111,11 +112,12 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
         return new MembersView(leader, false, rows);
     }
 
-    /** Members of these directories that take part in an election. */
+    /** Members of these directories that take part in an election, or wait until they may. */
     static Set<Integer> joining(final List<Path> directories) {
         return directories.stream()
-                .filter(directory ->
-                        isRunning(directory) && MembersQuery.isInElection(MemberFiles.aeronDirectory(directory)))
+                .filter(directory -> isRunning(directory)
+                        ? MembersQuery.isInElection(MemberFiles.aeronDirectory(directory))
+                        : LeaderWatch.noLeaderSince(MemberFiles.aeronDirectory(directory)) != null)
                 .flatMap(directory ->
                         MemberFiles.configuredMember(directory).stream().boxed())
                 .collect(Collectors.toSet());
