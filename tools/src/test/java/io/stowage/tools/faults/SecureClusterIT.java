@@ -139,11 +139,18 @@ class SecureClusterIT {
         while (true) {
             final Cli.Result tls = overTls(words);
             final Cli.Result aeron = run(words, "--connect", fleet.channel());
-            if (tls.equals(aeron) || System.nanoTime() - deadlineNs > 0) {
-                assertThat(tls).isEqualTo(aeron);
+            if (comparable(tls).equals(comparable(aeron)) || System.nanoTime() - deadlineNs > 0) {
+                assertThat(comparable(tls)).isEqualTo(comparable(aeron));
                 return tls;
             }
         }
+    }
+
+    /** Masks the values that change between two calls: log position, lag, free space and flush latency. Both must know them. */
+    private static String comparable(final Cli.Result result) {
+        return result.toString()
+                .replaceAll(" +", " ")
+                .replaceAll("((?:LEADER|FOLLOWER) \\d+) [\\d,]+ -(?: [\\d.,]+ \\S+){3}", "$1 measured");
     }
 
     private Cli.Result overTls(final String... words) {
