@@ -8,17 +8,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a server has acknowledged, and what it was asked for besides and in which order. A server takes the requests of one session
- * in their order, so after its death it must hold all that is acknowledged and a first part, maybe none, of the rest.
+ * in their order, so after its death it must hold all that is acknowledged and a prefix, maybe empty, of the rest. In a cluster, each leader
+ * may have applied a prefix of the unanswered requests that were sent to it.
  */
 final class AcknowledgedSpace {
     private final Map<Version, Long> bytesByVersion = new TreeMap<>();
     private final Map<Integer, Long> bytesByChunk = new TreeMap<>();
     private final Map<Long, Asked> inFlight = new LinkedHashMap<>();
     private final List<Held> held = new ArrayList<>();
+    private int failovers;
 
     /** A space version of an extent manager. */
     record Version(int em, long number) implements Comparable<Version> {
@@ -37,18 +42,24 @@ final class AcknowledgedSpace {
 
     /** A request: bytes below 0 are given back, from the locations named. */
     private record Asked(
+            long id,
+            int failovers,
             Version version,
             long bytes,
             long segmentBytes,
             @Nullable Held freed) {}
 
     void reserveAsked(final long correlationId, final Version version, final long segmentBytes, final int segments) {
-        inFlight.put(correlationId, new Asked(version, segmentBytes * segments, segmentBytes, null));
+        inFlight.put(
+                correlationId,
+                new Asked(correlationId, failovers, version, segmentBytes * segments, segmentBytes, null));
     }
 
     void freeAsked(final long correlationId, final Held given) {
         held.remove(given);
-        inFlight.put(correlationId, new Asked(given.version(), -given.bytes(), given.segmentBytes(), given));
+        inFlight.put(
+                correlationId,
+                new Asked(correlationId, failovers, given.version(), -given.bytes(), given.segmentBytes(), given));
     }
 
     void reserved(final long correlationId, final List<Integer> chunks) {
@@ -64,6 +75,11 @@ final class AcknowledgedSpace {
 
     void freed(final long correlationId) {
         apply(answered(correlationId));
+    }
+
+    /** Later requests go to another leader. */
+    void onFailover() {
+        failovers++;
     }
 
     int inFlight() {
@@ -95,40 +111,49 @@ final class AcknowledgedSpace {
         }
         final List<Asked> rest = List.copyOf(inFlight.values());
         inFlight.clear();
-        final Map<Version, Long> acknowledged = Map.copyOf(bytesByVersion);
-        int done = 0;
-        while (!found.equals(bytesByVersion)) {
-            if (done == rest.size()) {
-                throw new AssertionError("the server holds " + found + ", acknowledged are " + acknowledged
-                        + ", and no first part of the requests in flight explains it: " + rest);
-            }
-            apply(rest.get(done++));
+        final List<List<Asked>> outcomes = possibleOutcomes(rest)
+                .filter(outcome -> bytesAfter(outcome).equals(found))
+                .toList();
+        if (outcomes.isEmpty()) {
+            throw new AssertionError("the server holds " + found + ", acknowledged are " + bytesByVersion
+                    + ", and no prefix of the requests in flight explains it: " + rest);
         }
-        final int longest = longestAlike(rest, done);
-        compareChunks(operator, rest.subList(0, longest), rest.subList(done, longest));
-        // What was not done is still there to be given back.
-        rest.subList(longest, rest.size()).stream()
+        // Several outcomes fit if requests cancel each other out.
+        final List<Asked> possible =
+                outcomes.stream().flatMap(List::stream).distinct().toList();
+        final Map<Boolean, List<Asked>> isCertain = possible.stream()
+                .collect(Collectors.partitioningBy(asked -> outcomes.stream().allMatch(each -> each.contains(asked))));
+        isCertain.getOrDefault(true, List.of()).forEach(this::apply);
+        bytesByVersion.clear();
+        bytesByVersion.putAll(found);
+        compareChunks(operator, possible, isCertain.getOrDefault(false, List.of()));
+        rest.stream()
+                .filter(asked -> !possible.contains(asked))
                 .map(Asked::freed)
                 .filter(freed -> freed != null)
                 .forEach(held::add);
-        return done;
+        return outcomes.getFirst().size();
     }
 
-    /**
-     * Where a reservation and a return of as much in the same version were in flight one after the other, the sums do not tell whether both
-     * or none of them was done.
-     */
-    private int longestAlike(final List<Asked> rest, final int done) {
-        final Map<Version, Long> bytes = new TreeMap<>(bytesByVersion);
-        int longest = done;
-        for (int i = done; i < rest.size(); i++) {
-            bytes.merge(rest.get(i).version(), rest.get(i).bytes(), Long::sum);
-            bytes.values().removeIf(none -> none == 0);
-            if (bytes.equals(bytesByVersion)) {
-                longest = i + 1;
-            }
+    /** Every combination of one prefix per leader. */
+    private static Stream<List<Asked>> possibleOutcomes(final List<Asked> requests) {
+        if (requests.isEmpty()) {
+            return Stream.of(List.of());
         }
-        return longest;
+        final List<Asked> first = requests.stream()
+                .takeWhile(asked -> asked.failovers() == requests.getFirst().failovers())
+                .toList();
+        return possibleOutcomes(requests.subList(first.size(), requests.size()))
+                .flatMap(later -> IntStream.rangeClosed(0, first.size())
+                        .mapToObj(length -> Stream.concat(first.stream().limit(length), later.stream())
+                                .toList()));
+    }
+
+    private Map<Version, Long> bytesAfter(final List<Asked> applied) {
+        final Map<Version, Long> bytes = new TreeMap<>(bytesByVersion);
+        applied.forEach(asked -> bytes.merge(asked.version(), asked.bytes(), Long::sum));
+        bytes.values().removeIf(none -> none == 0);
+        return bytes;
     }
 
     /** Which chunks an unanswered reservation got is not known: their space may be anything between none and all of it. */

@@ -86,7 +86,7 @@ final class ClusterLoad implements AutoCloseable {
 
     /** Takes the last answers, and compares the ledger with what the cluster says; the session is over. */
     void reconcile() {
-        load.drain();
+        load.awaitAnswers();
         load.close();
         try (BlockingOperator operator = operator()) {
             space.reconcile(operator, Campaign.EMS);

@@ -108,7 +108,7 @@ final class LeaderFaults {
             load.run(load.answers() + ANSWERS_AFTER);
             giveBack(leader);
             load.run(load.answers() + ANSWERS_AFTER);
-            load.drain();
+            load.awaitAnswers();
             acknowledged += load.answers();
             unanswered += space.inFlight();
         }

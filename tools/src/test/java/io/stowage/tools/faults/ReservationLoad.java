@@ -90,6 +90,17 @@ final class ReservationLoad implements AutoCloseable {
         }
     }
 
+    /** Waits until each request is answered, or its outcome is reported as unknown. */
+    void awaitAnswers() {
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+        while (space.inFlight() > unknown) {
+            idle.idle(client.poll());
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new AssertionError((space.inFlight() - unknown) + " requests were not answered");
+            }
+        }
+    }
+
     /** Takes the answers that had left the server before it died. */
     void drain() {
         int quiet = 0;
@@ -195,6 +206,7 @@ final class ReservationLoad implements AutoCloseable {
         @Override
         public void onLeaderChange(final int memberId) {
             leaderChanges++;
+            space.onFailover();
         }
 
         private static void requireOk(final ResultCode result, final Reason reason) {
