@@ -59,7 +59,8 @@ class ExitCauseIT {
         try (LoopFileSystem disk = mount();
                 ServerProcess server = awaitStart(start(disk.root()))) {
             disk.cutPower();
-            assertExits(server, "the disk of " + disk.root().resolve("data") + " failed");
+            // The wording depends on whether a write or the periodic flush fails first.
+            assertExits(server, disk.root().resolve("data").toString(), "Input/output error", "check the disk");
         }
     }
 
@@ -87,7 +88,7 @@ class ExitCauseIT {
         }
     }
 
-    private static void assertExits(final ServerProcess server, final String cause) {
+    private static void assertExits(final ServerProcess server, final String... cause) {
         assertThat(server.awaitExit()).as("%s", server.output()).isEqualTo(1);
         assertThat(server.output().getLast())
                 .as("%s", server.output())
