@@ -180,6 +180,37 @@ class FullDisksTest {
         }
     }
 
+    @Test
+    @Tag("long")
+    void shouldGiveUpALogThatFillsTheDiskOnlyUnderAConfirmedLeader() throws IOException {
+        try (TestCluster cluster = mount(DISK_BYTES, 4 * DISK_BYTES, 4 * DISK_BYTES)) {
+            // Neither automatic snapshots nor a reserve: the state of a follower that has copied more log than fits.
+            final IntFunction<ClusterMemberContext> settings = id -> {
+                final ClusterMemberContext ctx = cluster.context(id).idleStrategy(IdleStrategyKind.SLEEP);
+                ctx.config().set(Key.CLUSTER_JOURNAL, false);
+                return ctx;
+            };
+            IntStream.range(0, MEMBERS).forEach(id -> cluster.start(id, settings.apply(id)));
+            try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
+                write(cluster, client, DISK_BYTES * 5 / 8);
+                awaitCaughtUp(cluster, client);
+            }
+            cluster.stop(0);
+            cluster.stop(1);
+            disks.getFirst().fillUpTo(2 << 20);
+            assertThatThrownBy(() -> cluster.start(0, settings.apply(0))).hasMessageEndingWith("free space on it");
+
+            cluster.start(1, settings.apply(1));
+            cluster.await(() -> cluster.awaitLeader().takeSnapshot(), "no snapshot was started");
+            cluster.await(() -> cluster.awaitLeader().snapshotCount() > 0, "no snapshot was taken");
+            assertThatThrownBy(() -> cluster.start(0, settings.apply(0))).hasMessageContaining("is full");
+            cluster.start(0, settings.apply(0));
+
+            final long position = cluster.awaitLeader().position();
+            cluster.await(() -> haveApplied(cluster, position), "the follower did not fetch the state");
+        }
+    }
+
     private static void assertRestarts(
             final TestCluster cluster,
             final RawClusterClient client,

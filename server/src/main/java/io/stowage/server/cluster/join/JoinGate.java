@@ -10,6 +10,7 @@ import io.stowage.server.ResourceStack;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.log.LogFiles;
+import io.stowage.server.cluster.log.LogFillsDiskException;
 import io.stowage.server.cluster.log.LogRecovery;
 import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.log.LogState.Condition;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class JoinGate implements AutoCloseable {
 
     private static final long CLOSE_TIMEOUT_MS = 60_000;
+    private static final long LEADER_CHECK_INTERVAL_MS = 50;
 
     /** Aeron reports a truncation only in this text. */
     private static final Pattern TRUNCATION =
@@ -185,7 +187,22 @@ public final class JoinGate implements AutoCloseable {
         files.beginRun(ctx.syncLevel());
         terms.onStart(files.votedTerm().orElse(LogState.NO_TERM));
         own.markStarting();
-        member.start(opened);
+        try {
+            member.start(opened);
+        } catch (final LogFillsDiskException e) {
+            // Only a running member takes the snapshot that would let it delete this log.
+            throw awaitConfirmedLeader() ? abandonLog(files, "the disk of " + ctx.directory() + " is full of log") : e;
+        }
+    }
+
+    private boolean awaitConfirmedLeader() {
+        final long deadlineNs = System.nanoTime() + 2 * ctx.elections().queryTimeoutNs();
+        while (Objects.requireNonNull(watch).rules().confirmedLeader().isEmpty()) {
+            if (System.nanoTime() - deadlineNs > 0 || !task.pause(LEADER_CHECK_INTERVAL_MS)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private ServerException failure(final IOException e) {

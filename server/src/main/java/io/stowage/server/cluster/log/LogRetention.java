@@ -101,9 +101,17 @@ public final class LogRetention implements AutoCloseable {
         }
         final long freeBytes = disk.freeBytes();
         if (freeBytes < disk.neededForSnapshotBytes()) {
-            throw new ServerException(
-                    "the disk of " + ctx.directory() + " is full: " + freeBytes + " bytes are free, and a member needs "
-                            + disk.neededForSnapshotBytes() + " to start; free space on it");
+            final String message = "the disk of " + ctx.directory() + " is full: " + freeBytes
+                    + " bytes are free, and a member needs " + disk.neededForSnapshotBytes()
+                    + " to start; free space on it";
+            throw isMostOfDiskLog() ? new LogFillsDiskException(message) : new ServerException(message);
+        }
+    }
+
+    private boolean isMostOfDiskLog() {
+        try (AeronArchive own = AeronArchive.connect(archive.get())) {
+            final RecordedLog log = RecordedLog.in(own);
+            return log.end() - log.start() > ctx.directory().toFile().getTotalSpace() / 2;
         }
     }
 
