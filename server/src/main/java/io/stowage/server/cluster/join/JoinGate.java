@@ -136,6 +136,11 @@ public final class JoinGate implements AutoCloseable {
         };
     }
 
+    /** A consensus module has been started with an {@link #observer}. */
+    public void onLaunch(final ConsensusModule module) {
+        terms.onLaunch(ReportedPositions.of(module));
+    }
+
     /** The consensus module has been closed. */
     public void onLeft() {
         own.markStarting();

@@ -37,6 +37,7 @@ final class TermGuard {
 
     private final long settleNs;
     private final AtomicLong oldestTermToFollow = new AtomicLong(NONE);
+    private volatile ReportedPositions positions = new ReportedPositions();
 
     // Written by the consensus module's thread.
     private volatile long ledTerm = NONE;
@@ -61,6 +62,11 @@ final class TermGuard {
         oldestTermToFollow.set(storedTerm);
     }
 
+    /** A consensus module has been started. */
+    void onLaunch(final ReportedPositions reported) {
+        positions = reported;
+    }
+
     /** Called in each duty cycle of the consensus module. It allocates nothing. */
     void observe(final ConsensusModule.Context module) {
         final long step = module.electionStateCounter().getPlain();
@@ -75,6 +81,8 @@ final class TermGuard {
             final RecordingLog.Entry term = module.recordingLog().findLastTerm();
             ledTerm = term.leadershipTermId;
             openTerm = term;
+            // Messages that arrived before the term's start was known have not been corrected.
+            positions.limit(module.clusterMemberId(), term.leadershipTermId, term.termBaseLogPosition);
         } else if (ledTerm == NONE) {
             ledTerm = votedTerm;
         }

@@ -276,13 +276,16 @@ public final class MemberAssembly implements AutoCloseable {
                         .errorHandler(host.storageErrors())
                         .terminationHook(this::onTerminated)));
         joined.keep(gate::onLeft);
-        return joined.keep(ConsensusModule.launch(contexts.consensus(() -> figures.position() > 0)
-                .clusterTimeConsumerSupplier(module -> BallotBackoff.of(module, ctx.elections())
-                        .andThen(new CatchUpBackoff(module))
-                        .andThen(gate.observer(module)))
-                .threadFactory(coreThreads())
-                .errorHandler(gate::onConsensusError)
-                .terminationHook(this::onTerminated)));
+        final ConsensusModule launched =
+                joined.keep(ConsensusModule.launch(contexts.consensus(() -> figures.position() > 0)
+                        .clusterTimeConsumerSupplier(module -> BallotBackoff.of(module, ctx.elections())
+                                .andThen(new CatchUpBackoff(module))
+                                .andThen(gate.observer(module)))
+                        .threadFactory(coreThreads())
+                        .errorHandler(gate::onConsensusError)
+                        .terminationHook(this::onTerminated)));
+        gate.onLaunch(launched);
+        return launched;
     }
 
     public static MemberAssembly start(final ClusterMemberContext ctx) {

@@ -1,0 +1,38 @@
+package io.stowage.server.cluster.join;
+
+import io.aeron.cluster.ClusterMember;
+import io.aeron.cluster.ConsensusModule;
+import java.lang.reflect.Field;
+
+/** The log positions that a consensus module has stored for the members, and from which it computes what is committed. */
+final class ReportedPositions {
+    private final ClusterMember[] members;
+
+    ReportedPositions(final ClusterMember... members) {
+        this.members = members;
+    }
+
+    /** Aeron has no accessor for them. If another version renames these fields, no member starts. */
+    static ReportedPositions of(final ConsensusModule module) {
+        return new ReportedPositions((ClusterMember[]) field(field(module, "conductor"), "activeMembers"));
+    }
+
+    /** Lowers the followers' positions from other terms to the start of the leader's term. Only on the module's thread. */
+    void limit(final int leader, final long term, final long termStart) {
+        for (final ClusterMember member : members) {
+            if (member.id() != leader && member.leadershipTermId() != term && member.logPosition() > termStart) {
+                member.logPosition(termStart);
+            }
+        }
+    }
+
+    private static Object field(final Object owner, final String name) {
+        try {
+            final Field field = owner.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            return field.get(owner);
+        } catch (final ReflectiveOperationException e) {
+            throw new LinkageError("this version of Aeron Cluster is not supported", e);
+        }
+    }
+}
