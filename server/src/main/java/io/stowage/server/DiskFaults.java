@@ -3,6 +3,7 @@ package io.stowage.server;
 import io.aeron.archive.client.ArchiveException;
 import java.io.File;
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,8 +74,10 @@ public final class DiskFaults {
     }
 
     private static boolean isOfRecording(final Throwable error) {
-        return Arrays.stream(error.getStackTrace())
-                .anyMatch(frame -> frame.getClassName().equals("io.aeron.archive.RecordingWriter"));
+        // An interrupt closes the file, which is no fault of the disk.
+        return chain(error).noneMatch(ClosedByInterruptException.class::isInstance)
+                && Arrays.stream(error.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals("io.aeron.archive.RecordingWriter"));
     }
 
     private static boolean isOutOfSpace(final Throwable error) {
