@@ -48,7 +48,7 @@ final class MemberDirectories {
         final long[] before = Arrays.stream(members)
                 .mapToLong(id -> cluster.member(id).snapshotCount())
                 .toArray();
-        cluster.await(cluster.awaitLeader()::takeSnapshot, "no snapshot begins");
+        cluster.await(() -> cluster.awaitLeader().takeSnapshot(), "no snapshot begins");
         cluster.await(
                 () -> IntStream.range(0, members.length)
                         .allMatch(i -> cluster.member(members[i]).snapshotCount() > before[i]),

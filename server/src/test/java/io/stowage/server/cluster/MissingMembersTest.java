@@ -32,7 +32,9 @@ class MissingMembersTest {
     @ValueSource(ints = {3, 5})
     void shouldGoOnWithoutItsLeaderAndOthersAndTakeThemBack(final int size) {
         final List<ServerSummary> summaries = new ArrayList<>();
-        try (TestCluster cluster = new TestCluster(directory, size, secrets).startAll()) {
+        try (TestCluster cluster = new TestCluster(directory, size, secrets)
+                .withLongElectionTimeout()
+                .startAll()) {
             // given
             final List<Integer> missing = new ArrayList<>();
             final int old = cluster.awaitLeader().memberId();

@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -41,8 +40,10 @@ class TermSafetyTest {
         // The feature level is held, so that the leader accepts this test's untagged messages.
         try (TestCluster cluster = new TestCluster(directory, 3, Secrets.NONE)
                         .withoutTicks()
+                        .withLongElectionTimeout()
                         .startAll();
                 RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
+            awaitCaughtUp(cluster, 0, 1, 2);
             final ClusterMember leader = cluster.awaitLeader();
             final int deposed = (leader.memberId() + 1) % 3;
             cluster.stop(deposed);
@@ -81,14 +82,7 @@ class TermSafetyTest {
     @Test
     void shouldFollowAnEarlierTermOnlyWhileAMajorityConfirmsIt() throws IOException {
         try (TestCluster cluster = new TestCluster(directory, 3, Secrets.NONE)) {
-            for (int id = 0; id < 3; id++) {
-                // Long enough that the leader outlasts a restart of its last follower.
-                final ClusterMemberContext ctx = cluster.context(id);
-                ctx.elections()
-                        .electionTimeoutNs(TimeUnit.SECONDS.toNanos(10))
-                        .startupCanvassTimeoutNs(TimeUnit.SECONDS.toNanos(20));
-                cluster.start(id, ctx);
-            }
+            cluster.withLongElectionTimeout().startAll();
             createPool(cluster, "first");
             final int leader = cluster.awaitLeader().memberId();
             final int voter = (leader + 1) % 3;

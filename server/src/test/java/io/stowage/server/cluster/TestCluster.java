@@ -36,6 +36,7 @@ public final class TestCluster implements AutoCloseable {
     private final @Nullable ClusterMember[] members;
     private final String endpoints;
     private final MediaDriver driver;
+    private long electionSeconds = 3;
     private long tickIntervalMs = 500;
     private UpgradePolicy upgradePolicy = UpgradePolicy.AUTO;
 
@@ -85,8 +86,8 @@ public final class TestCluster implements AutoCloseable {
                 .upgradePolicy(upgradePolicy)
                 .idleStrategy(IdleStrategyKind.BACKOFF);
         ctx.elections()
-                .electionTimeoutNs(TimeUnit.SECONDS.toNanos(3))
-                .startupCanvassTimeoutNs(TimeUnit.SECONDS.toNanos(10));
+                .electionTimeoutNs(TimeUnit.SECONDS.toNanos(electionSeconds))
+                .startupCanvassTimeoutNs(TimeUnit.SECONDS.toNanos(Math.max(10, 2 * electionSeconds)));
         ctx.log().termLength(1 << 20).segmentBytes(1 << 20);
         ctx.media().termBufferLength(1 << 20).livenessTimeoutNs(TimeUnit.SECONDS.toNanos(30));
         ctx.sessions()
@@ -100,6 +101,12 @@ public final class TestCluster implements AutoCloseable {
                 .reserveBytes(0)
                 .minFreeBytes(1 << 20);
         return ctx;
+    }
+
+    /** For tests in which a stall of the machine, or the restart of a member, must not cause an election. */
+    TestCluster withLongElectionTimeout() {
+        electionSeconds = 10;
+        return this;
     }
 
     public Path directoryOf(final int id) {

@@ -211,8 +211,9 @@ final class MemberFleet implements AutoCloseable {
                 root,
                 any -> "localhost",
                 any -> List.of(),
-                List.of("journal.sync=process"),
-                fleet -> move(fleet.directory(member), disk.root()));
+                List.of(),
+                fleet -> move(fleet.directory(member), disk.root()),
+                "journal.sync=process");
     }
 
     private static void move(final Path folder, final Path disk) {

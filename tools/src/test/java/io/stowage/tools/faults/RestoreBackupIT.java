@@ -74,7 +74,7 @@ class RestoreBackupIT {
         load.during(refused::isAlive);
         assertThat(refused.awaitExit()).isEqualTo(1);
         assertThat(String.join("\n", refused.output()))
-                .contains("the members refused the copy", "pass this cluster's secrets file");
+                .contains("the members refused the copy", "it needs this cluster's operator secret");
     }
 
     private static ServerProcess backup(final MemberFleet fleet, final Path to) {

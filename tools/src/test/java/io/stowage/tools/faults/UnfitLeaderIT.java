@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -91,7 +92,7 @@ class UnfitLeaderIT {
                 "journal.sync=batch",
                 "media.liveness-timeout=" + livenessTimeout,
                 "journal.min-free-bytes=256MiB",
-                "cluster.election-timeout=5s");
+                "cluster.election-timeout=10s");
     }
 
     private static long flushMicros(final MemberFleet fleet, final int member) {
@@ -118,16 +119,20 @@ class UnfitLeaderIT {
         final int successor = fleet.awaitLeaderOtherThan(leader);
         assertThat(fleet.process(leader).said())
                 .anyMatch(line -> line.contains("hands over the leadership: " + reason));
-        assertThat(Cli.run(
-                                "health",
-                                "--timeout",
-                                "60",
-                                "--dir",
-                                fleet.directory(successor).toString())
-                        .out())
-                .as(fleet::said)
-                .containsPattern(code + ".*\n    member " + leader + ": ");
-
+        // The member's report is missing while it rejoins.
+        final Pattern finding = Pattern.compile(code + ".*\n    member " + leader + ": ");
+        final long deadlineNs = System.nanoTime() + FaultClients.TIMEOUT_NS;
+        String health;
+        do {
+            health = Cli.run(
+                            "health",
+                            "--timeout",
+                            "60",
+                            "--dir",
+                            fleet.directory(successor).toString())
+                    .out();
+        } while (!finding.matcher(health).find() && System.nanoTime() - deadlineNs < 0);
+        assertThat(health).as(fleet::said).containsPattern(finding);
         return leader;
     }
 
