@@ -40,6 +40,11 @@
       <artifactId>stowage-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-engine</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -67,6 +72,16 @@
               <compilerArgs combine.children="append">
                 <arg>-Xdoclint:all/protected,reference/private,syntax/private,html/private</arg>
               </compilerArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The keeper's tests use the simulated store. Its module depends on this one, so they compile its sources. -->
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.testSourceDirectory}</root>
+                <root>${project.basedir}/../sim/src/main/java/io/stowage/client</root>
+              </compileSourceRoots>
             </configuration>
           </execution>
         </executions>

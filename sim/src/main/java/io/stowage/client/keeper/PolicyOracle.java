@@ -1,7 +1,5 @@
 package io.stowage.client.keeper;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.DrainMode;
@@ -83,7 +81,7 @@ final class PolicyOracle {
             return;
         }
         final int order = Arrays.compare(flaws(after), flaws(before));
-        assertThat(order).as("the spread from %s to %s", before, after).isNotPositive();
+        Require.that(order <= 0, () -> "a move lowers the spread: from " + before + " to " + after);
         final int node = cluster.policyOf(before.id()).attachedNode();
         if (order < 0) {
             seen.add("spread");
@@ -91,9 +89,9 @@ final class PolicyOracle {
             seen.add("made local");
         } else if (before.kind().dataShards() == 0 && before.kind().tier() == Tier.CAPACITY) {
             // That tier stays far below the fill at which balance may evict.
-            assertThat(after.isCurrentOn(node))
-                    .as("a local replica from %s to %s", before, after)
-                    .isEqualTo(before.isCurrentOn(node));
+            Require.that(
+                    after.isCurrentOn(node) == before.isCurrentOn(node),
+                    () -> "a move evicts a local replica: from " + before + " to " + after);
         }
     }
 
@@ -117,7 +115,7 @@ final class PolicyOracle {
     void awaitRest() {
         noteFaults();
         for (int round = 0, changes = -1; changes != cluster.changes.size(); round++) {
-            assertThat(round).as("rounds until nothing changes").isLessThan(10);
+            Require.that(round < 10, () -> "moves and conversions do not end: " + cluster.changes.getLast());
             changes = cluster.changes.size();
             store.pass(REST_MS);
         }
@@ -128,12 +126,14 @@ final class PolicyOracle {
             if (policy.isPinned()) {
                 unpinned += isPinned(extent.kind()) ? 0 : 1;
             } else {
-                assertThat(policy.kindIn(extent.kind().tier()))
-                        .as("the kind for the tier of %s", extent)
-                        .isNotNull();
-                assertThat(isPinned(extent.kind())).as("%s is pinned", extent).isFalse();
+                Require.that(
+                        policy.kindIn(extent.kind().tier()) != null,
+                        () -> "an extent stays in a tier that its policy does not allow: " + extent);
+                Require.that(!isPinned(extent.kind()), () -> "an extent stays pinned: " + extent);
             }
         }
-        assertThat(store.keeper.policyStatus().refusedPins()).as("refused pins").isEqualTo(unpinned);
+        Require.that(
+                store.keeper.policyStatus().refusedPins() == unpinned,
+                () -> "refused pins are miscounted: " + store.keeper.policyStatus());
     }
 }

@@ -1,7 +1,5 @@
 package io.stowage.client.keeper;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.stowage.client.blocking.PoolTiersRow;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.space.SpaceClass;
@@ -147,7 +145,7 @@ final class PolicyCluster implements AutoCloseable {
         }
         store.await("all are allocated", () -> asked.stream().allMatch(CompletableFuture::isDone));
         final List<Long> ids = asked.stream().map(each -> each.join().id()).toList();
-        ids.forEach(id -> assertThat(store.write(id)).isTrue());
+        ids.forEach(id -> Require.that(store.write(id), () -> "cannot write extent " + id));
         return ids;
     }
 
@@ -212,9 +210,9 @@ final class PolicyCluster implements AutoCloseable {
     /** No write is lost, and the server counts at least the table's thick segments and those that conversions are writing. */
     void assertSafe() {
         for (final Extent extent : store.table.extents()) {
-            assertThat(store.goodSegments(extent))
-                    .as("segments with the last write of %s", extent)
-                    .isGreaterThanOrEqualTo(extent.kind().needed());
+            Require.that(
+                    store.goodSegments(extent) >= extent.kind().needed(),
+                    () -> "an acknowledged write is lost: " + extent);
         }
         for (final SpaceRow row : store.queries().space()) {
             final long written = disks.running.stream()
@@ -223,9 +221,9 @@ final class PolicyCluster implements AutoCloseable {
                     .filter(each -> each.destinations().stream().anyMatch(chunk -> chunk.id() == row.chunk()))
                     .mapToLong(each -> each.target().segmentBytes())
                     .sum();
-            assertThat(row.allocated())
-                    .as("bytes of both layouts in %s of chunk %d", row.tier(), row.chunk())
-                    .isGreaterThanOrEqualTo(store.bytes(row, PolicyCluster::isThick) + written);
+            Require.that(
+                    row.allocated() >= store.bytes(row, PolicyCluster::isThick) + written,
+                    () -> "the server does not count both layouts of a conversion: " + row);
         }
     }
 
@@ -237,15 +235,17 @@ final class PolicyCluster implements AutoCloseable {
         changes.add(change);
         final Extent after = change.after();
         if (change.before().kind().tier() != after.kind().tier()) {
-            assertThat(store.goodSegments(after))
-                    .as("complete segments of the new layout in %s", change)
-                    .isGreaterThanOrEqualTo(after.kind().segments() - missingAtSave);
-            assertThat(after.kind().tier() == Tier.CAPACITY
-                            && policyOf(after.id()).isPinned())
-                    .as("a pinned extent sinks in %s", change)
-                    .isFalse();
+            Require.that(
+                    store.goodSegments(after) >= after.kind().segments() - missingAtSave,
+                    () -> "an incomplete layout is saved: " + change);
+            Require.that(
+                    after.kind().tier() != Tier.CAPACITY
+                            || !policyOf(after.id()).isPinned(),
+                    () -> "a pinned extent sinks: " + change);
         } else if (change.isConversion()) {
-            assertThat(after.segments()).isEqualTo(change.before().segments());
+            Require.that(
+                    after.segments().equals(change.before().segments()),
+                    () -> "a conversion within a tier moves segments: " + change);
         }
         onChange.accept(change);
     }

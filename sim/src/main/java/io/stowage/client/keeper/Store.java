@@ -1,7 +1,5 @@
 package io.stowage.client.keeper;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.blocking.SpreadRow;
@@ -329,7 +327,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     }
 
     void loseReplies() {
-        assertThat(toClient).isNotEmpty();
+        Require.that(!toClient.isEmpty(), () -> "no reply is in flight");
         toClient.clear();
     }
 
@@ -425,9 +423,9 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
 
     void await(final String what, final BooleanSupplier isSo) {
         for (final long endMs = nowMs + 10 * COMPARE_MS; !isSo.getAsBoolean(); pass(STEP_MS)) {
-            assertThat(nowMs)
-                    .as(() -> what + "; " + keeper.status() + ", " + table.extents())
-                    .isLessThan(endMs);
+            Require.that(
+                    nowMs < endMs,
+                    () -> "timed out waiting until " + what + "; " + keeper.status() + ", " + table.extents());
         }
     }
 
@@ -449,7 +447,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
             asked.add(allocate(kind));
         }
         await("all are allocated", () -> asked.stream().allMatch(CompletableFuture::isDone));
-        asked.forEach(each -> assertThat(write(each.join().id())).isTrue());
+        asked.forEach(each -> Require.that(write(each.join().id()), () -> "cannot write " + each.join()));
         return asked.stream().map(each -> extent(each.join().id())).toList();
     }
 
@@ -476,7 +474,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
             table.raise(after);
             for (final int chunk : extent.currentChunks()) {
                 if (reached.stream().noneMatch(disk -> disk.chunk == chunk)) {
-                    assertThat(keeper.markStale(id, chunk, nowNs())).isTrue();
+                    Require.that(keeper.markStale(id, chunk, nowNs()), () -> "cannot spare a segment of " + extent);
                 }
             }
         } catch (final IOException notSaved) {
@@ -569,9 +567,10 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     void assertNothingIsUnderCounted() {
         for (final SpaceRow row : queries().space()) {
             final long reserved = row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx();
-            assertThat(row.thick() + row.thinNominal() + reserved + row.prefetched())
-                    .as("%s", row)
-                    .isGreaterThanOrEqualTo(bytes(row, _ -> true) + stockBytes(row));
+            final long held = bytes(row, _ -> true) + stockBytes(row);
+            Require.that(
+                    row.thick() + row.thinNominal() + reserved + row.prefetched() >= held,
+                    () -> "the server counts less than the keeper has: " + held + " bytes, " + row);
         }
     }
 
