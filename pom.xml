@@ -42,8 +42,8 @@
     <module>sim</module>
     <module>bench</module>
     <module>examples</module>
-    <module>system-tests</module>
     <module>tools</module>
+    <module>system-tests</module>
   </modules>
 
   <properties>

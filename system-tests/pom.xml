@@ -11,10 +11,16 @@
 
   <artifactId>stowage-system-tests</artifactId>
   <name>Stowage system tests</name>
-  <description>The fault suite: three real members under overlapping faults. Not shipped.</description>
+  <description>Tests with real processes, and the fault suite. Not shipped.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Many drivers start here, and each writes all its counters: no more of them than its sessions need. -->
+    <tests.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=1m</tests.flags>
+    <tests.forks>4</tests.forks>
+    <!-- Failsafe does not know skipTests: who skips the tests means those with real processes too. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
   </properties>
 
   <dependencies>
@@ -26,5 +32,53 @@
       <groupId>io.stowage</groupId>
       <artifactId>stowage-fixtures</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-tools</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-tools</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Its block store is tried on real servers and clusters. -->
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-examples</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>selenium</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- Tests with real processes: they run the program as it was packaged. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -17,9 +17,6 @@
     <!-- Many drivers start here, and each writes all its counters: no more of them than its sessions need. -->
     <tests.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=1m</tests.flags>
     <tests.forks>4</tests.forks>
-    <!-- Failsafe does not know skipTests: who skips the tests means those with real processes too. -->
-    <skipTests>false</skipTests>
-    <skipITs>${skipTests}</skipITs>
     <jdeb.version>1.15</jdeb.version>
   </properties>
 
@@ -81,40 +78,6 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.deque.html.axe-core</groupId>
-      <artifactId>selenium</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Its block store is tried on real servers and clusters. -->
-      <groupId>io.stowage</groupId>
-      <artifactId>stowage-examples</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- For ModuleRulesTest. -->
-      <groupId>io.stowage</groupId>
-      <artifactId>stowage-system-tests</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.swagger.parser.v3</groupId>
-      <artifactId>swagger-parser-v3</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
       <scope>test</scope>
@@ -165,17 +128,25 @@
           <!-- Beside its libraries: the launcher's class path is one folder. -->
           <outputDirectory>${project.build.directory}/lib</outputDirectory>
         </configuration>
-      </plugin>
-      <plugin>
-        <!-- Tests with real processes: they run the program as it was packaged. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The fixtures that system-tests shares. With maven.test.skip the jar is empty, but that module still resolves it. -->
+            <id>test-fixtures</id>
             <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
+              <goal>test-jar</goal>
             </goals>
+            <configuration>
+              <skip>false</skip>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <includes>
+                <include>io/**</include>
+                <include>clock/**</include>
+              </includes>
+              <excludes>
+                <exclude>**/*Test.class</exclude>
+                <exclude>**/*Test$*.class</exclude>
+              </excludes>
+            </configuration>
           </execution>
         </executions>
       </plugin>

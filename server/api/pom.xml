@@ -14,6 +14,12 @@
   <name>Stowage JSON API</name>
   <description>JSON over HTTPS on the TLS listener.</description>
 
+  <properties>
+    <!-- Many drivers start here, and each writes all its counters: no more of them than its sessions need. -->
+    <tests.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=1m</tests.flags>
+    <tests.forks>2</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.stowage</groupId>
@@ -22,6 +28,26 @@
     <dependency>
       <groupId>io.stowage</groupId>
       <artifactId>stowage-scenario</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.swagger.parser.v3</groupId>
+      <artifactId>swagger-parser-v3</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -62,7 +62,7 @@ class ManualLinksTest {
 
     @Test
     void shouldNameOnlyExistingPagesInMessagesAndComments() throws IOException {
-        for (final String module : List.of("client", "engine", "server", "sim", "tools")) {
+        for (final String module : List.of("client", "engine", "server", "sim", "system-tests", "tools")) {
             assertThat(files(ROOT.resolve(module), ".java").stream()
                             .flatMap(source -> PAGE_NAME.matcher(read(source)).results())
                             .map(name -> ROOT.resolve(name.group())))

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** What the manual promises of each door is shown by a test that exists. */
 class SecurityPageTest {
     private static final Path PAGE = Path.of("..", "docs", "internals", "threats.md");
-    private static final Pattern NAMED = Pattern.compile("`(\\w+Test(\\.\\w+)?)`");
+    private static final Pattern NAMED = Pattern.compile("`(\\w+(?:Test|IT)(\\.\\w+)?)`");
     private static final Pattern METHOD = Pattern.compile("void (should\\w+)\\(");
     private static final String HEADING = "| client | can see | can request | can exhaust | tests |";
     private static final int DOORS = 6;
@@ -29,7 +29,8 @@ class SecurityPageTest {
                 .map(found -> found.group(1))
                 .toList());
         assertThat(missing).isNotEmpty();
-        for (final String module : List.of("client", "server", "server/console", "tools")) {
+        for (final String module :
+                List.of("client", "server", "server/api", "server/console", "tools", "system-tests")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src", "test", "java"))) {
                 for (final Path file : files.filter(Files::isRegularFile).toList()) {
                     final String name = file.getFileName().toString().replace(".java", "");

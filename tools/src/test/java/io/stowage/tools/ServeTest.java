@@ -1,17 +1,14 @@
 package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.stowage.codecs.wire.HostPort;
-import io.stowage.faults.SmallDisk;
 import io.stowage.tools.cli.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,38 +71,6 @@ class ServeTest {
         assertThat(Cli.run("init", "--dir", directory.toString()).complaint(ExitCode.FAILED))
                 .isEqualTo("stowage: " + directory.resolve("stowage.conf")
                         + " already exists and was not changed; choose another directory with --dir, or move it away");
-    }
-
-    /** As containers have it, unless they are told otherwise. */
-    @Test
-    @Tag("slow")
-    void shouldSayThatSharedMemoryIsTooSmall() throws IOException {
-        // In a process of its own: what is mapped of the small disk goes with it.
-        try (SmallDisk shared = mountSharedMemory();
-                ServerProcess server = ServerProcess.start(
-                        "serve",
-                        "--dir",
-                        scratch.resolve("data").toString(),
-                        "--port",
-                        "0",
-                        "-D",
-                        "media.aeron-directory=" + shared.root().resolve("aeron"))) {
-            assertThat(server.awaitExit()).isEqualTo(ExitCode.FAILED);
-            assertThat(server.output())
-                    .last()
-                    .asString()
-                    .startsWith("stowage: ")
-                    .endsWith("aeron has too little free space for the media driver; enlarge it (in a container:"
-                            + " --shm-size 2g), or choose another aeron directory");
-        }
-    }
-
-    private SmallDisk mountSharedMemory() {
-        try {
-            return SmallDisk.mount(scratch, 1 << 20);
-        } catch (final IOException e) {
-            return abort("no right to mount a small file system: " + e.getMessage());
-        }
     }
 
     @Test

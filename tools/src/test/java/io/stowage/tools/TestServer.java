@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A server in this process, for commands that speak to one over shared memory. */
-final class TestServer implements AutoCloseable {
+public final class TestServer implements AutoCloseable {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final Path directory;
@@ -30,11 +30,11 @@ final class TestServer implements AutoCloseable {
     }
 
     /** On a free UDP port of loopback, with generous time-outs. */
-    static TestServer launch(final Path directory) {
+    public static TestServer launch(final Path directory) {
         return launch(directory, UpgradePolicy.AUTO);
     }
 
-    static TestServer launch(final Path directory, final UpgradePolicy policy) {
+    public static TestServer launch(final Path directory, final UpgradePolicy policy) {
         final StandaloneServer.Context context = new StandaloneServer.Context()
                 .directory(directory)
                 .upgradePolicy(policy)
@@ -51,7 +51,7 @@ final class TestServer implements AutoCloseable {
     }
 
     /** Three nodes of zone z1 with one chunk of 1 TiB each. */
-    TestServer fill() {
+    public TestServer fill() {
         final StringBuilder scenario = new StringBuilder();
         for (int n = 1; n <= 3; n++) {
             final String chunk = """
@@ -68,7 +68,7 @@ final class TestServer implements AutoCloseable {
         return this;
     }
 
-    Cli.Result run(final String... args) {
+    public Cli.Result run(final String... args) {
         return answering("", args);
     }
 
@@ -79,7 +79,7 @@ final class TestServer implements AutoCloseable {
         return Cli.answering(input, Stream.concat(Stream.of(args), patient).toArray(String[]::new));
     }
 
-    BackgroundCommand start(final String... args) {
+    public BackgroundCommand start(final String... args) {
         return new BackgroundCommand(
                 Stream.concat(Stream.of(args), Stream.of("--dir", directory.toString(), "--timeout", "60"))
                         .toArray(String[]::new));
@@ -109,11 +109,11 @@ final class TestServer implements AutoCloseable {
     }
 
     /** As in {@code 127.0.0.1:40123}. */
-    String endpoint() {
+    public String endpoint() {
         return Objects.requireNonNull(server.endpoint());
     }
 
-    String clusterId() {
+    public String clusterId() {
         return server.clusterId().toString();
     }
 

@@ -1,4 +1,4 @@
-/** Tests of the command line: commands in this process against a real server, real processes, and the launcher. */
+/** Tests of the command line. Commands and servers run in the process of the test. */
 @NullMarked
 package io.stowage.tools;
 

@@ -64,7 +64,7 @@ public final class Sandbox implements AutoCloseable {
     }
 
     /** The same queries that a server answers. */
-    BlockingQueries queries() {
+    public BlockingQueries queries() {
         return queries;
     }
 
@@ -74,7 +74,7 @@ public final class Sandbox implements AutoCloseable {
     }
 
     /** Sentences on how it differs from what it was made of; whoever fills it adds them. */
-    List<String> notes() {
+    public List<String> notes() {
         return notes;
     }
 

@@ -2,21 +2,18 @@ package io.stowage.tools.health;
 
 import io.stowage.client.TlsFiles;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.common.status.HealthText;
 import io.stowage.common.text.Look;
 import io.stowage.common.text.Page;
-import io.stowage.common.text.Text;
 import io.stowage.server.DoorWatch;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Figures;
-import io.stowage.server.health.Finding;
 import io.stowage.server.health.Level;
-import io.stowage.server.health.Problem;
 import io.stowage.tools.certificates.PemFiles;
 import io.stowage.tools.cli.Candidates;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.OutputOptions;
 import io.stowage.tools.connect.ClientCommand;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +31,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class HealthCommand extends ClientCommand {
     private static final int NAMED = 5;
-    private static final int ALL = Integer.MAX_VALUE;
-    private static final String INDENT = "    ";
 
     /** Whoever knows Ceph types it. */
     enum Amount {
@@ -99,7 +94,7 @@ public final class HealthCommand extends ClientCommand {
 
     private Page page(final Diagnosis diagnosis) {
         level = diagnosis.level();
-        final int named = all || amount != null ? ALL : NAMED;
+        final int named = all || amount != null ? HealthText.ALL : NAMED;
         return new Page() {
             @Override
             public Object json() {
@@ -108,48 +103,8 @@ public final class HealthCommand extends ClientCommand {
 
             @Override
             public String text(final Look look) {
-                return HealthCommand.text(diagnosis, named, look.hasColour());
+                return HealthText.of(diagnosis, named, look.hasColour());
             }
         };
-    }
-
-    /** As in {@code WARN}, in its colour where a screen has some. */
-    public static String text(final Level level, final boolean hasColour) {
-        final String colour = switch (level) {
-            case OK -> "32";
-            case WARN -> "33";
-            case ERROR -> "31";
-        };
-        return hasColour ? "\033[" + colour + 'm' + level.name() + "\033[0m" : level.name();
-    }
-
-    public static String text(final Diagnosis diagnosis, final int named, final boolean hasColour) {
-        final List<String> lines = new ArrayList<>();
-        if (diagnosis.findings().isEmpty()) {
-            lines.add(text(Level.OK, hasColour));
-        }
-        for (final Problem problem : diagnosis.problems()) {
-            lines.add(text(problem.cause().level(), hasColour)
-                    + ' '
-                    + problem.cause().text());
-            addDetails(lines, INDENT, problem.cause(), named);
-            for (final Finding consequence : problem.consequences()) {
-                lines.add(INDENT + "causes " + consequence.text());
-                if (named == ALL) {
-                    addDetails(lines, INDENT + INDENT, consequence, named);
-                }
-            }
-        }
-        return String.join("\n", lines);
-    }
-
-    private static void addDetails(
-            final List<String> lines, final String indent, final Finding finding, final int named) {
-        finding.concerns().stream().limit(named).forEach(concern -> lines.add(indent + concern.text()));
-        final int more = finding.concerns().size() - named;
-        if (more > 0) {
-            lines.add(indent + "and " + Text.count(more) + " more; --all names them");
-        }
-        lines.add(indent + "-> " + finding.hint());
     }
 }

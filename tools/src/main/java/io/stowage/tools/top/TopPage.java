@@ -8,6 +8,7 @@ import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Tier;
 import io.stowage.common.status.HeadroomWords;
+import io.stowage.common.status.HealthText;
 import io.stowage.common.status.Recovery;
 import io.stowage.common.status.SafetyJson;
 import io.stowage.common.status.StatusPage;
@@ -24,7 +25,6 @@ import io.stowage.server.health.Problem;
 import io.stowage.server.health.SurvivalWords;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Table;
-import io.stowage.tools.health.HealthCommand;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ public record TopPage(Observation seen, Rates rates, ClusterStatus status, Recov
         final Level level = Diagnosis.of(seen).level();
         final Fill fill = fill();
         return List.of(
-                "health    " + HealthCommand.text(level, look.hasColour()) + "   "
+                "health    " + HealthText.of(level, look.hasColour()) + "   "
                         + Instant.ofEpochMilli(status.timeMs()).truncatedTo(ChronoUnit.SECONDS),
                 cut(
                         "chunks    " + Text.count(status.chunks()) + ": " + Text.count(status.eligible())

@@ -18,8 +18,9 @@ import tools.jackson.databind.json.JsonMapper;
  * expectations hold and whose logs have as many entries as they had.
  */
 final class ScenarioPromise implements Promise {
-    private static final List<Path> PRESENT =
-            List.of(Path.of("..", "docs", "scenarios"), Path.of("..", "sim", "src", "test", "resources", "scenarios"));
+    private static final List<Path> PRESENT = List.of(
+            Path.of("..", "docs", "scenarios"),
+            Path.of("..", "engine", "scenario", "src", "test", "resources", "scenarios"));
     private static final String FOLDER = "scenarios";
     private static final String LINES = "scenario-lines.txt";
     private static final JsonMapper JSON = new JsonMapper();

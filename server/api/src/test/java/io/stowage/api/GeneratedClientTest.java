@@ -1,0 +1,120 @@
+package io.stowage.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import io.stowage.client.TlsFiles;
+import io.stowage.codecs.Role;
+import io.stowage.faults.Authority;
+import io.stowage.server.session.Secrets;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The TypeScript example, with the types that openapi-typescript generates from what a server serves. */
+@Tag("slow")
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class GeneratedClientTest {
+    private static final Path EXAMPLE = Path.of("../../examples/src/main/typescript");
+
+    /** Compiles only if the generated types reject each of these lines. */
+    private static final String MISTAKES = """
+            export async function mistakes() {
+              // @ts-expect-error
+              await stowage.POST("/v1/connectEm", { body: { em: "9" } });
+              // @ts-expect-error
+              await stowage.POST("/v1/reportSpace", { body: { em, version, rows: [{ ...thick, segments: 1 }] } });
+              // @ts-expect-error
+              await stowage.GET("/v1/chunks", { params: { query: { health: ["GONE"] } } });
+              // @ts-expect-error
+              return reserved.data?.items[0].chunks;
+            }
+            """;
+
+    private final Secrets secrets = Secrets.generate(new SecureRandom());
+    private final String operator = DoorServer.bearer(secrets, Role.OPERATOR);
+    private final String agent = DoorServer.bearer(secrets, Role.CHUNK);
+
+    @TempDir
+    private Path project;
+
+    @Test
+    void shouldReserveReportAndSeeALostChunk(@TempDir final Path data) throws IOException, InterruptedException {
+        for (final String file : List.of("package.json", "package-lock.json", "tsconfig.json", "client.ts")) {
+            Files.copy(EXAMPLE.resolve(file), project.resolve(file));
+        }
+        Files.writeString(project.resolve("client.ts"), MISTAKES, StandardOpenOption.APPEND);
+        npm("ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline");
+        final Authority authority = new Authority(project.resolve("ca"));
+        DoorServer.write(data.resolve("secrets"), secrets);
+        try (DoorServer server = new DoorServer(data, authority, authority.server())) {
+            try (RawHttps door = connect(authority, server)) {
+                DoorServer.fill(door, operator, agent);
+                Files.writeString(
+                        project.resolve("openapi.json"),
+                        door.get("/v1/openapi.json", operator).body());
+            }
+            npm("run", "build");
+
+            final Process client = start(authority, server);
+            try (BufferedReader output = client.inputReader(StandardCharsets.UTF_8)) {
+                assertThat(output.readLine()).startsWith("reported an extent on chunks ");
+                try (RawHttps door = connect(authority, server)) {
+                    assertThat(door.get("/v1/ems", operator)
+                                    .json()
+                                    .at("/rows/0/reportedBytes")
+                                    .longValue())
+                            .isEqualTo(3 * (256L << 20));
+                    door.postTo("/v1/diskGone", "{\"ip\":\"10.0.0.2\",\"port\":10201}", agent);
+                }
+
+                assertThat(output.lines()).containsExactly("chunk 2 is lost", "lost chunks: 2");
+                assertThat(client.waitFor()).isZero();
+            } finally {
+                client.destroyForcibly();
+            }
+        }
+    }
+
+    private static RawHttps connect(final Authority authority, final DoorServer server) {
+        return new RawHttps(new TlsFiles(authority.ca(), null, null).read(), server.port());
+    }
+
+    private Process start(final Authority authority, final DoorServer server) throws IOException {
+        final ProcessBuilder node = command("node", "--no-warnings", "client.js");
+        node.environment().put("SERVER", "https://localhost:" + server.port());
+        node.environment().put("NODE_EXTRA_CA_CERTS", authority.ca().toString());
+        node.environment()
+                .put("SECRET", HexFormat.of().formatHex(Objects.requireNonNull(secrets.of(Role.EXTENT_MANAGER))));
+        return node.start();
+    }
+
+    private void npm(final String... arguments) throws IOException, InterruptedException {
+        final ProcessBuilder builder = command("npm");
+        builder.command().addAll(List.of(arguments));
+        final Process npm;
+        try {
+            npm = builder.start();
+        } catch (final IOException missing) {
+            abort("the TypeScript example is not run: there is no npm");
+            return;
+        }
+        final String output = new String(npm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(npm.waitFor()).as("%s", output).isZero();
+    }
+
+    private ProcessBuilder command(final String... words) {
+        return new ProcessBuilder(words).directory(project.toFile()).redirectErrorStream(true);
+    }
+}

@@ -1,0 +1,154 @@
+package io.stowage.system;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaConstructorCall;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.aeron.Aeron;
+import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.client.AeronCluster;
+import io.stowage.server.HostContext;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What holds in all modules: dependencies between them point downwards only, and nothing but {@code main} ends the process. */
+class ModuleRulesTest {
+    private static final JavaClasses STOWAGE = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .withImportOption(location -> !location.contains("-tests.jar"))
+            .importPackages("io.stowage");
+
+    /** Clients of Aeron that are told nothing else end the whole process when their media driver is gone. */
+    private static final Set<String> ENDING_CONTEXTS = Set.of(
+            Aeron.Context.class.getName(), AeronArchive.Context.class.getName(), AeronCluster.Context.class.getName());
+
+    /** The diagram of the architecture page, by package; the native module's is {@code probe}. */
+    @ParameterizedTest
+    @CsvSource({
+        "codecs,   ''",
+        "probe,    ''",
+        "model,    codecs",
+        "engine,   codecs",
+        "client,   codecs",
+        "scenario, codecs engine client",
+        "server,   codecs probe engine client",
+        "common,   codecs probe engine client scenario server",
+        "api,      codecs engine client scenario server",
+        "planner,  codecs engine client scenario server common",
+        "console,  codecs engine client server common planner",
+        "agent,    codecs probe engine client server common",
+        "sim,      codecs model engine client scenario",
+        "system,   codecs client scenario faults",
+        "tools,    codecs probe engine client scenario server common api planner console agent sim",
+    })
+    void shouldUseOnlyWhatIsBelow(final String module, final String below) {
+        final String[] allowed = Stream.of((module + ' ' + below).strip().split(" ", -1))
+                .map(name -> "io.stowage." + name + "..")
+                .toArray(String[]::new);
+
+        classes()
+                .that()
+                .resideInAPackage("io.stowage." + module + "..")
+                .should()
+                .onlyDependOnClassesThat(resideOutsideOfPackage("io.stowage..").or(resideInAnyPackage(allowed)))
+                .check(STOWAGE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tools", "common", "planner", "scenario", "system"})
+    void shouldHaveNoCycleBetweenThePackagesOfAModule(final String module) {
+        slices().matching("io.stowage.(**)")
+                .should()
+                .beFreeOfCycles()
+                .check(STOWAGE.that(resideInAPackage("io.stowage." + module + "..")));
+    }
+
+    @Test
+    void shouldParseCommandLinesOnlyInTheCommandLineModule() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("io.stowage.tools..", "io.stowage.examples..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("picocli..")
+                .check(STOWAGE);
+    }
+
+    @Test
+    void shouldKeepTheTlsListenerIndependentOfTheContextThatLaunchesIt() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.stowage.server.door")
+                .should()
+                .dependOnClassesThat()
+                .areAssignableTo(HostContext.class)
+                .check(STOWAGE);
+    }
+
+    /** What serves clients shares no code with them but the schema's. The TLS listener is itself a client of its host, and a member is a client of the others when it resolves their names or copies their log. */
+    @Test
+    void shouldUseTheSdkInAServerOnlyToTellOfTheStateAndAtTheDoor() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.stowage.server..")
+                .and()
+                .resideOutsideOfPackages(
+                        "io.stowage.server.admin", "io.stowage.server.health", "io.stowage.server.door")
+                .and()
+                .haveNameNotMatching(".*\\.(LogCopy|MemberNames|MemberAddresses)")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.stowage.client..")
+                .check(STOWAGE);
+    }
+
+    @Test
+    void shouldHaveNoCycleBetweenThePartsOfAMember() {
+        slices().matching("io.stowage.server.cluster.(*)..")
+                .should()
+                .beFreeOfCycles()
+                .check(STOWAGE);
+    }
+
+    @Test
+    void shouldLeaveNoErrorToAeronWhichWouldEndTheProcess() {
+        classes()
+                .that()
+                .resideInAPackage("io.stowage..")
+                .should(haveAnErrorHandlerForEachContext())
+                .check(STOWAGE);
+    }
+
+    private static ArchCondition<JavaClass> haveAnErrorHandlerForEachContext() {
+        return new ArchCondition<>("set an error handler where they make a context of a client of Aeron") {
+            @Override
+            public void check(final JavaClass checked, final ConditionEvents events) {
+                for (final JavaConstructorCall made : checked.getConstructorCallsFromSelf()) {
+                    final String context = made.getTargetOwner().getName();
+                    if (ENDING_CONTEXTS.contains(context)) {
+                        final boolean isSet = made.getOrigin().getMethodCallsFromSelf().stream()
+                                .anyMatch(
+                                        call -> call.getTargetOwner().getName().equals(context)
+                                                && call.getName().equals("errorHandler"));
+                        events.add(new SimpleConditionEvent(made, isSet, made.getDescription()));
+                    }
+                }
+            }
+        };
+    }
+}

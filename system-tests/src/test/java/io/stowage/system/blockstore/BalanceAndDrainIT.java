@@ -1,0 +1,229 @@
+package io.stowage.system.blockstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.blocking.BalanceRow;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.DrainRow;
+import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.Role;
+import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.load.FaultClients;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three nodes join a filled block store on a cluster, whose leader is killed while it balances; then three others are drained. Volumes are written all the time. */
+@Tag("long")
+class BalanceAndDrainIT {
+    private static final int THICK_EXTENTS = 64;
+    private static final int THIN_EXTENTS = 32;
+
+    /** A third of the disks are new, or leave: a third of the segments has to move. */
+    private static final int DUE = THICK_EXTENTS + THIN_EXTENTS;
+
+    /** With one slot a chunk, each part takes some times as long as an election. */
+    private static final long COPY_MS = 1_200;
+
+    @TempDir
+    private Path scratch;
+
+    private final CountDownLatch end = new CountDownLatch(1);
+
+    /** A run is long, so it tells all that is wrong. */
+    private final SoftAssertions softly = new SoftAssertions();
+
+    /** The chunks of each extent, as far as the volume service's table was read. */
+    private final Map<String, List<String>> table = new HashMap<>();
+
+    private int linesRead;
+
+    @Test
+    @Timeout(1_200)
+    void shouldMoveEachSegmentOnceAndEndWhenItSaid() throws Exception {
+        final Random random = new Random(1);
+        try (MemberFleet fleet = new MemberFleet(scratch.resolve("members"));
+                FaultClients clients = new FaultClients();
+                BlockStore store = BlockStore.on(fleet, scratch, "400M")) {
+            clients.secrets(fleet::secret);
+            store.paceCopies(COPY_MS);
+            try (CheckedVolume thick = new CheckedVolume(store, "thick", THICK_EXTENTS, random);
+                    CheckedVolume thin = new CheckedVolume(store, "thin", THIN_EXTENTS, random)) {
+                store.awaitOrder();
+                assertThat(newMoves()).isEmpty();
+                final FutureTask<Integer> writer = new FutureTask<>(() -> write(List.of(thick, thin), random));
+                Thread.ofPlatform().daemon().start(writer);
+                try {
+                    balance(fleet, clients, store);
+                    drain(fleet, clients, store);
+                } finally {
+                    end.countDown();
+                }
+                System.out.println(writer.get() + " writes beside the moves");
+                thick.requireAsWritten();
+                thin.requireAsWritten();
+            }
+            store.requireSameReplicas();
+            System.out.println("the data is right to the byte, on all replicas");
+            softly.assertAll();
+            fleet.stop();
+        }
+    }
+
+    private int write(final List<CheckedVolume> volumes, final Random random) throws IOException, InterruptedException {
+        int writes = 0;
+        while (!end.await(100, TimeUnit.MILLISECONDS)) {
+            volumes.get(writes++ % volumes.size()).writeSomewhere(random);
+        }
+        return writes;
+    }
+
+    private void balance(final MemberFleet fleet, final FaultClients clients, final BlockStore store)
+            throws IOException {
+        final Forecasts forecasts;
+        final int leader;
+        final long killedAtMs;
+        try (BlockingOperator operator = operator(fleet, clients)) {
+            operator.command(() -> operator.client().pauseRebalance(true)).orThrow();
+            operator.configure(ConfigKey.MOVE_SLOTS_PER_CHUNK, 1).orThrow();
+            operator.configure(ConfigKey.BALANCE_PERIOD_MS, 3_000).orThrow();
+            operator.configure(ConfigKey.TOPOLOGY_STABLE_MS, 3_000).orThrow();
+            operator.configure(ConfigKey.COPY_DEADLINE_MS, 10_000).orThrow();
+            // In the same rack: spread repair, not balance, would fill another.
+            for (int i = 0; i < 3; i++) {
+                store.addNode();
+            }
+            store.await(() -> operator.status().healthy() == store.daemons.size() ? "" : "a node is not healthy");
+            operator.command(() -> operator.client().pauseRebalance(false)).orThrow();
+            forecasts = new Forecasts("balance");
+            store.await(() -> watchBalance(operator, forecasts) >= 40 ? "" : "little has moved");
+            leader = operator.leaderMember();
+            fleet.process(leader).kill();
+            killedAtMs = forecasts.nowMs();
+            // Counted on the disks, because the balance may end before this test has found the new leader.
+            assertThat(received(store))
+                    .as("segments on the new nodes when the leader died")
+                    .isLessThan(DUE * 5 / 6);
+        }
+        fleet.awaitLeaderOtherThan(leader);
+        System.out.println(
+                "the leader was killed at " + killedAtMs + " ms, another led at " + forecasts.nowMs() + " ms");
+        try (BlockingOperator operator = operator(fleet, clients)) {
+            store.await(() -> watchBalance(operator, forecasts) == 100
+                    ? ""
+                    : operator.moves().balance().toString());
+            softly.assertThat(forecasts.end()).as("wrong ranges").isEmpty();
+        }
+        fleet.start(leader);
+        store.awaitOrder();
+        final List<String> moves = newMoves();
+        System.out.println("balance moved " + moves.size() + " segments of " + DUE + " that were due; the disks have "
+                + segments(store));
+        // A disk measures a thin segment that has left until it is deleted. With plans seconds apart, each may give two
+        // too many for that.
+        softly.assertThat(moves).doesNotHaveDuplicates().hasSizeLessThanOrEqualTo(DUE + 2 * BlockStore.DISKS);
+        softly.assertThat(segments(store)).allSatisfy(count -> assertThat(count).isBetween(DUE / 3 - 3, DUE / 3 + 3));
+    }
+
+    /** Gives the progress in percent; 100 only when it has ended. */
+    private static long watchBalance(final BlockingOperator operator, final Forecasts forecasts) {
+        final long askedAtMs = forecasts.nowMs();
+        final BalanceRow row = operator.moves().balance().pools().getFirst();
+        if (row.state() == BalanceState.EVEN) {
+            return 100;
+        }
+        final long all = row.movedBytes() + row.underWayBytes() + row.toMoveBytes();
+        final long percent = Math.min(99, 100 * row.movedBytes() / Math.max(1, all));
+        forecasts.add(askedAtMs, percent, row.soonestMs(), row.latestMs());
+        return percent;
+    }
+
+    private void drain(final MemberFleet fleet, final FaultClients clients, final BlockStore store) throws IOException {
+        final List<Integer> leaving =
+                store.daemons.stream().limit(3).map(BlockStore.Daemon::chunk).toList();
+        final int due =
+                segments(store).stream().limit(3).mapToInt(Integer::intValue).sum();
+        try (BlockingOperator operator = operator(fleet, clients)) {
+            // Balance would even out what the drain leaves, and may choose a segment that has just arrived.
+            operator.command(() -> operator.client().pauseRebalance(true)).orThrow();
+            assertThat(operator.moves().drain(leaving)).singleElement().matches(DrainRow::feasible);
+            final Forecasts forecasts = new Forecasts("drain");
+            operator.command(() -> operator.client().removeChunks(leaving)).orThrow();
+            store.await(() -> {
+                final long askedAtMs = forecasts.nowMs();
+                for (final DrainRow row : operator.moves().drain(List.of())) {
+                    if (row.leftBytes() > 0) {
+                        forecasts.add(
+                                askedAtMs,
+                                100 - 100 * row.leftBytes() / row.startBytes(),
+                                row.soonestMs(),
+                                row.latestMs());
+                        return row.toString();
+                    }
+                }
+                return "";
+            });
+            softly.assertThat(forecasts.end()).as("wrong ranges").isEmpty();
+        }
+        for (int i = 0; i < leaving.size(); i++) {
+            store.daemons.removeFirst().kill();
+        }
+        store.awaitOrder();
+        final List<String> moves = newMoves();
+        System.out.println("the drain moved " + moves.size() + " segments of " + due + " that were due; the disks have "
+                + segments(store));
+        softly.assertThat(moves).doesNotHaveDuplicates().hasSizeBetween(due, due + 2 * BlockStore.DISKS);
+    }
+
+    private static BlockingOperator operator(final MemberFleet fleet, final FaultClients clients) {
+        return BlockingOperator.connect(clients.session(fleet.channel(), Role.OPERATOR), FaultClients.TIMEOUT_NS);
+    }
+
+    /** The segments on the new nodes. */
+    private static int received(final BlockStore store) {
+        return segments(store).stream()
+                .skip(BlockStore.DISKS)
+                .mapToInt(Integer::intValue)
+                .sum();
+    }
+
+    private static List<Integer> segments(final BlockStore store) {
+        return store.daemons.stream()
+                .map(daemon -> daemon.files("thin", "thick").size())
+                .toList();
+    }
+
+    /** Extent and index of each segment that has changed its chunk since the last call. The table's file has a line for each change. */
+    private List<String> newMoves() throws IOException {
+        final List<String> lines = Files.readAllLines(scratch.resolve("table"));
+        final List<String> moves = new ArrayList<>();
+        for (; linesRead < lines.size(); linesRead++) {
+            final List<String> words =
+                    List.of(lines.get(linesRead).replace("-", "").split(" ", -1));
+            if (words.getFirst().equals("extent")) {
+                final List<String> chunks = words.subList(4, words.size());
+                final List<String> before = table.put(words.get(1), chunks);
+                for (int i = 0; before != null && i < chunks.size(); i++) {
+                    if (!chunks.get(i).equals(before.get(i))) {
+                        moves.add(words.get(1) + "/" + i);
+                    }
+                }
+            }
+        }
+        return moves;
+    }
+}

@@ -1,0 +1,419 @@
+package io.stowage.system.blockstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.chunk.ChunkIdentity;
+import io.stowage.client.keeper.KeeperStatus;
+import io.stowage.faults.FreePorts;
+import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.fixture.Program;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.tools.Cli;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import tools.jackson.databind.JsonNode;
+
+/** The example's block store, each part a process of its own, on a server or cluster that runs. */
+public final class BlockStore implements AutoCloseable {
+    static final int DISKS = 6;
+
+    /** The directory of a daemon's PERFORMANCE tier. */
+    static final String FAST = "fast/thick";
+
+    private static final String PACKAGE = "io.stowage.examples.blockstore.";
+    /** A member takes datagrams so far above its first port. */
+    private static final int DATAGRAM_PORT = 5;
+
+    private static final int REPLICAS = 3;
+    private static final long EXTENT_BYTES = 4 << 20;
+    private static final long THIN_BLOCK_BYTES = 256 << 10;
+
+    /** A node with its one disk. */
+    public static final class Daemon {
+        public final Path directory;
+        private final int number;
+        private final String rack;
+        private ServerProcess process;
+
+        private Daemon(final Path directory, final int number, final String rack, final ServerProcess process) {
+            this.directory = directory;
+            this.number = number;
+            this.rack = rack;
+            this.process = process;
+        }
+
+        int chunk() {
+            try {
+                return Objects.requireNonNull(ChunkIdentity.read(directory)).chunk();
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        public String node() {
+            return "node" + number;
+        }
+
+        public void kill() {
+            process.kill();
+        }
+
+        public List<File> files(final String... folders) {
+            return Stream.of(folders)
+                    .map(folder -> directory.resolve(folder).toFile().listFiles())
+                    .filter(Objects::nonNull)
+                    .flatMap(Stream::of)
+                    .toList();
+        }
+    }
+
+    public final List<Daemon> daemons = new ArrayList<>();
+
+    private final Path root;
+    private final Path serverDirectory;
+    private final String channel;
+    private final String datagrams;
+    private final String diskSize;
+    private final List<String> javaOptions;
+    private final int port = FreePorts.inARow(10);
+    private final HttpClient http = HttpClient.newHttpClient();
+    private ServerProcess volumes;
+    private int nodes;
+    private long copyMs;
+
+    /** The server's directory is one that {@code stowage init} has written. */
+    public BlockStore(
+            final Path root,
+            final Path serverDirectory,
+            final String channel,
+            final String datagrams,
+            final String diskSize,
+            final List<String> javaOptions) {
+        this.javaOptions = javaOptions;
+        this.diskSize = diskSize;
+        this.root = root;
+        this.serverDirectory = serverDirectory;
+        this.channel = channel;
+        this.datagrams = datagrams;
+        order("config", "set", "EXTENT_BYTES", "4MiB");
+        // Shorter than a change of the leader may take.
+        order("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "5s");
+        for (int i = 0; i < DISKS; i++) {
+            addNode();
+        }
+        volumes = startVolumeService();
+    }
+
+    /** On a cluster that runs. */
+    static BlockStore on(final MemberFleet fleet, final Path root, final String diskSize) {
+        fleet.awaitCaughtUp();
+        final String datagrams = Pattern.compile("localhost:(\\d+)")
+                .matcher(fleet.channel())
+                .results()
+                .map(member -> "localhost:" + (Integer.parseInt(member.group(1)) + DATAGRAM_PORT))
+                .collect(Collectors.joining(",", "datagram:", ""));
+        return new BlockStore(root, fleet.root(), fleet.channel(), datagrams, diskSize, List.of());
+    }
+
+    /** On a standalone server that runs at a port of loopback. */
+    static BlockStore on(final Path serverDirectory, final int port, final Path root, final String diskSize) {
+        return new BlockStore(
+                root,
+                serverDirectory,
+                "aeron:udp?endpoint=localhost:" + port,
+                "datagram:localhost:" + (port + 1),
+                diskSize,
+                List.of());
+    }
+
+    /** The data IP of a node. */
+    static String address(final int number) {
+        return "127.0." + (1 + number / 200) + "." + (1 + number % 200);
+    }
+
+    /** The file of the volume service's extent table. */
+    Path table() {
+        return root.resolve("table");
+    }
+
+    ServerProcess volumeService() {
+        return volumes;
+    }
+
+    int nbdPort() {
+        return port + 1;
+    }
+
+    // Processes
+    // ----------------------------------------------------------------------------------------------------
+
+    public void addNode() {
+        addNode("rack-1");
+    }
+
+    public void addNode(final String rack) {
+        final Path directory = root.resolve("disk" + ++nodes);
+        daemons.add(new Daemon(directory, nodes, rack, startDaemon(directory, nodes, rack)));
+    }
+
+    public void restart(final Daemon daemon) {
+        daemon.process = startDaemon(daemon.directory, daemon.number, daemon.rack);
+    }
+
+    public void killVolumeService() {
+        volumes.kill();
+    }
+
+    public void restartVolumeService() {
+        volumes = startVolumeService();
+    }
+
+    /** Starts the volume service anew, with copies that take so long at least. */
+    void paceCopies(final long ms) {
+        copyMs = ms;
+        volumes.terminate();
+        volumes.awaitExit();
+        restartVolumeService();
+    }
+
+    private ServerProcess startDaemon(final Path directory, final int number, final String rack) {
+        return start(
+                "StorageDaemon",
+                datagrams,
+                secrets("agent"),
+                directory.toString(),
+                diskSize,
+                "node" + number,
+                address(number),
+                String.valueOf(port + 3),
+                rack);
+    }
+
+    private ServerProcess startVolumeService() {
+        return start(
+                "VolumeService",
+                channel,
+                secrets("extent-manager"),
+                "1",
+                table().toString(),
+                String.valueOf(nbdPort()),
+                String.valueOf(port + 2));
+    }
+
+    /** As a service manager does it: whoever finds no server ends, and is started again. */
+    private ServerProcess start(final String main, final String... args) {
+        for (int tries = 1; ; tries++) {
+            final ServerProcess process = ServerProcess.start(
+                    List.of(),
+                    Stream.concat(Stream.of("-XX:-AutoCreateSharedArchive", "-DcopyMs=" + copyMs), javaOptions.stream())
+                            .toList(),
+                    Program.present(),
+                    PACKAGE + main,
+                    args);
+            try {
+                process.await(main.equals("VolumeService") ? "serves nbd" : " serves /");
+                return process;
+            } catch (final AssertionError ended) {
+                process.close();
+                if (tries == 10) {
+                    throw ended;
+                }
+            }
+        }
+    }
+
+    private String secrets(final String role) {
+        return serverDirectory.resolve("secrets." + role).toString();
+    }
+
+    // Orders
+    // ----------------------------------------------------------------------------------------------------
+
+    /** Runs a command of Stowage until it succeeds. */
+    public JsonNode order(final String... words) {
+        final List<String> args = new ArrayList<>(List.of(words));
+        args.addAll(List.of("--json", "--timeout", "30", "--dir", serverDirectory.toString()));
+        final Cli.Result[] last = new Cli.Result[1];
+        await(() -> {
+            last[0] = Cli.run(args.toArray(String[]::new));
+            return last[0].status() == 0 ? "" : String.join(" ", words) + ": " + last[0].err();
+        });
+        return Cli.parse(last[0].out());
+    }
+
+    /** Asks the volume service. */
+    public String ask(final String method, final String path) {
+        return ask(method, path, HttpURLConnection.HTTP_OK);
+    }
+
+    public String ask(final String method, final String path, final int status) {
+        final HttpResponse<String> answer = send(method, path);
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
+        return answer.body();
+    }
+
+    public HttpResponse<String> send(final String method, final String path) {
+        try {
+            return http.send(
+                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + (port + 2) + path))
+                            .method(method, HttpRequest.BodyPublishers.noBody())
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
+        } catch (final IOException | InterruptedException e) {
+            throw new AssertionError("the volume service does not answer: " + said(), e);
+        }
+    }
+
+    // What has to hold
+    // ----------------------------------------------------------------------------------------------------
+
+    /** Waits until each extent has three files, no other file is there, the keeper has nothing to do, and Stowage counts what the disks have. */
+    public void awaitOrder() {
+        await(this::filesInDisorder);
+        await(this::countsInDisorder);
+    }
+
+    /** While nobody writes: waits until Stowage also counts no space but that of the files and of the keeper's prefetched placements. */
+    void awaitExactCounts() {
+        awaitOrder();
+        await(() -> {
+            final JsonNode rows = order("chunk", "space");
+            final long stock = prefetchStatus("bytes");
+            return sum(rows, "prefetched") == stock
+                            && sum(rows, "allocated") == sum(rows, "thick") + sum(rows, "thinUsed") + stock
+                    ? ""
+                    : "the keeper has prefetched " + stock + " bytes, and Stowage counts " + rows;
+        });
+    }
+
+    private long sum(final JsonNode rows, final String term) {
+        return rows.valueStream()
+                .filter(row -> daemons.stream()
+                        .anyMatch(daemon -> daemon.chunk() == row.get("chunk").asInt()))
+                .mapToLong(row -> row.get(term).asLong())
+                .sum();
+    }
+
+    /** A component of the keeper's {@code PrefetchStatus}. */
+    long prefetchStatus(final String name) {
+        return Long.parseLong(Pattern.compile("PrefetchStatus.*\\b" + name + "=(\\d+)")
+                .matcher(ask("GET", "/"))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1));
+    }
+
+    /** The files of each extent, by its id. */
+    public Map<String, List<File>> replicas() {
+        return daemons.stream()
+                .flatMap(daemon -> daemon.files("thin", "thick", FAST).stream())
+                .collect(Collectors.groupingBy(
+                        file -> file.getName().substring(file.getName().lastIndexOf('-') + 1),
+                        TreeMap::new,
+                        Collectors.toList()));
+    }
+
+    /** While nobody writes. */
+    public void requireSameReplicas() throws IOException {
+        for (final List<File> files : replicas().values()) {
+            final byte[] first = Files.readAllBytes(files.getFirst().toPath());
+            for (final File other : files) {
+                assertThat(Arrays.equals(Files.readAllBytes(other.toPath()), first))
+                        .as("%s is as %s", other, files.getFirst())
+                        .isTrue();
+            }
+        }
+    }
+
+    private String filesInDisorder() {
+        for (final List<File> files : replicas().values()) {
+            if (files.size() != REPLICAS) {
+                return "an extent has these files: " + files + "; " + ask("GET", "/");
+            }
+        }
+        final String page = ask("GET", "/");
+        return page.contains(KeeperStatus.SETTLED.toString()) ? "" : page;
+    }
+
+    private String countsInDisorder() {
+        final Map<String, List<Long>> counted = new TreeMap<>();
+        for (final JsonNode row : order("chunk", "space")) {
+            final boolean isThere = daemons.stream()
+                    .anyMatch(daemon -> daemon.chunk() == row.get("chunk").asInt());
+            final List<Long> figures = Stream.of("segments", "thick", "thinUsed", "thickRx", "thinRx")
+                    // Of a disk that is away, the last measurement stands.
+                    .map(name -> name.equals("thinUsed") && !isThere
+                            ? 0
+                            : row.get(name).asLong())
+                    .toList();
+            if (figures.stream().anyMatch(figure -> figure != 0)) {
+                counted.put(row.get("chunk").asInt() + " " + row.get("tier").asString(), figures);
+            }
+        }
+        final Map<String, List<Long>> found = new TreeMap<>();
+        for (final Daemon daemon : daemons) {
+            final long segments = daemon.files("thin", "thick").size();
+            final long thinBytes = daemon.files("thin").stream()
+                    .mapToLong(file -> Math.ceilDiv(file.length() - Long.BYTES, THIN_BLOCK_BYTES) * THIN_BLOCK_BYTES)
+                    .sum();
+            if (segments > 0) {
+                found.put(
+                        daemon.chunk() + " CAPACITY",
+                        List.of(segments, daemon.files("thick").size() * EXTENT_BYTES, thinBytes, 0L, 0L));
+            }
+            final long fast = daemon.files(FAST).size();
+            if (fast > 0) {
+                found.put(daemon.chunk() + " PERFORMANCE", List.of(fast, fast * EXTENT_BYTES, 0L, 0L, 0L));
+            }
+        }
+        return counted.equals(found) ? "" : "Stowage counts " + counted + ", the disks have " + found;
+    }
+
+    /** Waits until there is no complaint. */
+    public void await(final Supplier<String> complaint) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.LIMIT_SECONDS);
+        for (String last = complaint.get(); !last.isEmpty(); last = complaint.get()) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new AssertionError(last + "\n" + said());
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(700));
+        }
+    }
+
+    /** The last words of the volume service. */
+    String said() {
+        final List<String> lines = volumes == null ? List.of() : volumes.said();
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));
+    }
+
+    @Override
+    public void close() {
+        // In order, so that it takes its shared memory with it.
+        volumes.terminate();
+        daemons.forEach(daemon -> daemon.process.close());
+        volumes.awaitExit();
+        CloseHelper.close(http);
+    }
+}

@@ -1,0 +1,172 @@
+package io.stowage.system.blockstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.stowage.system.blockstore.BlockStore.Daemon;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ExecutionException;
+import org.agrona.IoUtil;
+
+/**
+ * Strikes a {@link BlockStore} while {@link DiskUsers} write. After each fault the store has to put itself in order, and no user may ever see a wrong byte or an
+ * error. In the middle of a repair, the server or the volume service may be killed too.
+ */
+public final class BlockStoreFaults {
+    /** For which a run goes on with any faults, after those that it must have. */
+    private static final Duration TIME = Duration.ofSeconds(
+            Long.getLong("tests.faults.block-store-seconds", Boolean.getBoolean("tests.long") ? 1_800 : 0));
+
+    /** What happens. */
+    enum Kind {
+        SERVER_KILLED,
+        VOLUME_SERVICE_KILLED,
+        DAEMON_KILLED,
+        /** It comes back when its segments have been rebuilt elsewhere. */
+        DAEMON_LOST,
+        /** Its segments are gone, and its id is still there. */
+        DISK_EMPTIED,
+        DISK_REPLACED,
+        NODE_DRAINED,
+        NODE_TAKEN_AWAY,
+        VOLUME_DELETED
+    }
+
+    private final BlockStore store;
+    private final Runnable killServer;
+    private final Random random;
+    private final Map<Kind, Integer> struck = new EnumMap<>(Kind.class);
+
+    private BlockStoreFaults(final BlockStore store, final Runnable killServer, final long seed) {
+        this.store = store;
+        this.killServer = killServer;
+        random = new Random(seed);
+    }
+
+    public static void assumePrograms() {
+        final List<String> missing = DiskUsers.missing();
+        if (!missing.isEmpty()) {
+            System.err.println("SKIPPED: the block store is not tried without " + missing);
+        }
+        assumeTrue(missing.isEmpty(), "needs Debian's fio, qemu-utils, libnbd-bin and e2fsprogs; missing: " + missing);
+    }
+
+    /**
+     * Runs some faults once each, and then any until its time is over.
+     *
+     * @param killServer kills the server or the leader, and starts it again.
+     */
+    public static void run(final Path scratch, final BlockStore store, final Runnable killServer, final Kind... atLeast)
+            throws IOException, InterruptedException, ExecutionException {
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
+        final BlockStoreFaults faults = new BlockStoreFaults(store, killServer, seed);
+        final List<Kind> deck = new ArrayList<>(List.of(atLeast));
+        Collections.shuffle(deck, faults.random);
+        try (DiskUsers users = new DiskUsers(scratch, store, seed)) {
+            final long startNs = System.nanoTime();
+            while (!deck.isEmpty() || System.nanoTime() - startNs < TIME.toNanos()) {
+                final Kind kind =
+                        deck.isEmpty() ? Kind.values()[faults.random.nextInt(Kind.values().length)] : deck.removeLast();
+                System.out.println(Duration.ofNanos(System.nanoTime() - startNs).toSeconds() + " s: " + kind);
+                faults.strike(kind);
+                store.awaitOrder();
+                users.requireWell();
+            }
+            final List<Integer> rounds = users.finish();
+            store.awaitOrder();
+            store.requireSameReplicas();
+            assertThat(store.replicas()).hasSize(DiskUsers.EXTENTS);
+            System.out.println("faults: " + faults.struck + "; rounds of fio, qemu-io, the file system: " + rounds);
+        }
+    }
+
+    private void strike(final Kind kind) {
+        struck.merge(kind, 1, Integer::sum);
+        final List<Daemon> used = store.daemons.stream()
+                .filter(each -> !each.files("thin", "thick").isEmpty())
+                .toList();
+        final Daemon daemon = used.get(random.nextInt(used.size()));
+        final String chunk = String.valueOf(daemon.chunk());
+        switch (kind) {
+            case SERVER_KILLED -> killServer.run();
+            case VOLUME_SERVICE_KILLED -> {
+                store.killVolumeService();
+                store.restartVolumeService();
+            }
+            case DAEMON_KILLED -> {
+                daemon.kill();
+                perhapsMore();
+                store.restart(daemon);
+            }
+            case DAEMON_LOST -> {
+                lose(daemon, chunk);
+                store.restart(daemon);
+                store.daemons.add(daemon);
+            }
+            case DISK_EMPTIED -> {
+                // While it runs, and nobody is told.
+                daemon.files("thin", "thick").forEach(File::delete);
+                perhapsMore();
+            }
+            case DISK_REPLACED -> {
+                daemon.kill();
+                IoUtil.delete(daemon.directory.toFile(), false);
+                store.restart(daemon);
+                perhapsMore();
+                store.awaitOrder();
+                store.order("chunk", "remove", chunk, "--yes");
+                store.order("chunk", "complete-removal", chunk, "--yes");
+            }
+            case NODE_DRAINED -> {
+                store.order("chunk", "remove", chunk, "--yes");
+                perhapsMore();
+                store.await(() -> daemon.files("thin", "thick").isEmpty() ? "" : "chunk " + chunk + " is not emptied");
+                store.order("chunk", "complete-removal", chunk, "--remove-node", "--yes");
+                daemon.kill();
+                store.daemons.remove(daemon);
+                store.addNode();
+            }
+            case NODE_TAKEN_AWAY -> {
+                lose(daemon, chunk);
+                store.order("chunk", "remove", chunk, "--yes");
+                store.order("chunk", "complete-removal", chunk, "--remove-node", "--yes");
+                IoUtil.delete(daemon.directory.toFile(), false);
+                store.addNode();
+            }
+            case VOLUME_DELETED -> {
+                store.ask("PUT", "/short-lived/12M/thick");
+                daemon.kill();
+                store.ask("DELETE", "/short-lived");
+                perhapsMore();
+                store.restart(daemon);
+            }
+        }
+    }
+
+    /** Waits until the others have all that it had. */
+    private void lose(final Daemon daemon, final String chunk) {
+        daemon.kill();
+        store.daemons.remove(daemon);
+        store.order("chunk", "declare-lost", chunk, "--yes");
+        perhapsMore();
+        store.awaitOrder();
+    }
+
+    private void perhapsMore() {
+        switch (random.nextInt(6)) {
+            case 0 -> strike(Kind.SERVER_KILLED);
+            case 1 -> strike(Kind.VOLUME_SERVICE_KILLED);
+            default -> {}
+        }
+    }
+}

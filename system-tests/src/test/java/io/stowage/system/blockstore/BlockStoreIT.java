@@ -1,0 +1,60 @@
+package io.stowage.system.blockstore;
+
+import io.stowage.faults.FreePorts;
+import io.stowage.system.blockstore.BlockStoreFaults.Kind;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.system.fixture.SmallServer;
+import io.stowage.tools.Cli;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The example's block store on one server keeps every byte, whatever is killed, emptied or taken away. */
+@Tag("sized")
+@Tag("slow")
+class BlockStoreIT {
+    @TempDir
+    private Path scratch;
+
+    @Test
+    @Timeout(4_000)
+    void shouldKeepEveryByte() throws Exception {
+        BlockStoreFaults.assumePrograms();
+        final Path directory = scratch.resolve("server");
+        final int port = FreePorts.inARow(10) + 1;
+        Cli.run("init", "--dir", directory.toString()).text();
+        final AtomicReference<ServerProcess> server = new AtomicReference<>(serve(directory, port));
+        final Runnable killServer = () -> {
+            server.get().kill();
+            server.set(serve(directory, port));
+        };
+        try (BlockStore store = BlockStore.on(directory, port, scratch, "1G")) {
+            BlockStoreFaults.run(
+                    scratch,
+                    store,
+                    killServer,
+                    Kind.SERVER_KILLED,
+                    Kind.DISK_EMPTIED,
+                    Kind.NODE_DRAINED,
+                    Kind.VOLUME_DELETED,
+                    Kind.DAEMON_LOST);
+        } finally {
+            server.get().terminate();
+            server.get().awaitExit();
+        }
+    }
+
+    static ServerProcess serve(final Path directory, final int port) {
+        final List<String> args =
+                new ArrayList<>(List.of("serve", "--dir", directory.toString(), "--port", String.valueOf(port)));
+        args.addAll(SmallServer.settings());
+        final ServerProcess server = ServerProcess.start(args.toArray(String[]::new));
+        server.await("serving cluster ");
+        return server;
+    }
+}

@@ -1,0 +1,87 @@
+package io.stowage.system.blockstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.faults.FreePorts;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.tools.Cli;
+import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** First writes to the example's block store do not wait for its single server. */
+@Tag("slow")
+class BlockStorePrefetchIT {
+    /** For each step. Two steps together fit in the smallest stock. */
+    private static final int EXTENTS = 16;
+
+    private final int port = FreePorts.inARow(10) + 1;
+
+    @TempDir
+    private Path scratch;
+
+    private Path directory;
+    private ServerProcess server;
+    private BlockStore store;
+
+    @BeforeEach
+    void start() {
+        BlockStoreFaults.assumePrograms();
+        directory = scratch.resolve("server");
+        Cli.run("init", "--dir", directory.toString()).text();
+        server = BlockStoreIT.serve(directory, port);
+        store = BlockStore.on(directory, port, scratch, "4G");
+        // A chunk that reconnects slowly must not count as failed, which would drop its placements.
+        store.order("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "60s");
+    }
+
+    @AfterEach
+    void stop() {
+        CloseHelper.closeAll(store, server);
+    }
+
+    @Test
+    @Timeout(900)
+    void shouldServeFirstWritesWhileTheServerIsDownAndRestarts() throws Exception {
+        try (NbdPrograms programs = new NbdPrograms(scratch, store)) {
+            final String uri = programs.uri("disk");
+            store.await(
+                    () -> store.order("status").get("healthy").asInt() == BlockStore.DISKS ? "" : "chunks are down");
+            store.ask("PUT", "/disk/1G");
+            store.awaitExactCounts();
+            store.await(() -> store.prefetchStatus("extents") >= 2 * EXTENTS ? "" : store.ask("GET", "/"));
+
+            server.kill();
+            programs.fio(uri, firstWrites(0, EXTENTS));
+            assertThat(store.replicas()).hasSize(EXTENTS);
+
+            final FutureTask<JsonNode> duringRestart =
+                    new FutureTask<>(() -> programs.fio(uri, firstWrites(EXTENTS, EXTENTS) + " --rate_iops=,2"));
+            Thread.ofPlatform().daemon().start(duringRestart);
+            server = BlockStoreIT.serve(directory, port);
+            duringRestart.get();
+            assertThat(store.prefetchStatus("hits")).isEqualTo(2 * EXTENTS);
+            assertThat(store.prefetchStatus("misses")).isZero();
+
+            store.awaitExactCounts();
+            store.await(
+                    () -> store.prefetchStatus("extents") > 2 * EXTENTS ? "" : "no refill: " + store.ask("GET", "/"));
+            assertThat(store.replicas()).hasSize(2 * EXTENTS);
+            store.requireSameReplicas();
+            programs.fio(uri, firstWrites(0, 2 * EXTENTS) + " --verify_only");
+        }
+    }
+
+    /** Writes and verifies the first block of each extent. */
+    private static String firstWrites(final int first, final int extents) {
+        return "--name=first --rw=write:4092k --bs=4k --verify=crc32c --offset=%dm --size=%dm --io_size=%dk"
+                .formatted(4 * first, 4 * extents, 4 * extents);
+    }
+}

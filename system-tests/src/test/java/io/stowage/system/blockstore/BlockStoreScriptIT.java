@@ -1,0 +1,112 @@
+package io.stowage.system.blockstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.faults.FreePorts;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The one command of the README starts a block store, ends all of it, and finds its volumes again. The second start adds a fast tier. */
+@Tag("long")
+class BlockStoreScriptIT {
+    private final int port = FreePorts.inARow(20) + 1;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    @Timeout(600)
+    void shouldStartAllPartsAndEndThem() throws IOException, InterruptedException {
+        for (int start = 1; start <= 2; start++) {
+            final ProcessBuilder command = new ProcessBuilder("../examples/blockstore", directory.toString());
+            command.environment().put("STOWAGE_BUILD", "off");
+            command.environment().put("BLOCKSTORE_PORT", String.valueOf(port));
+            if (start == 2) {
+                command.environment().put("BLOCKSTORE_FAST", "64M");
+                command.environment().put("BLOCKSTORE_NODE", "3");
+            }
+            final Process script = command.redirectErrorStream(true).start();
+            final List<ProcessHandle> parts = new ArrayList<>();
+            try {
+                final BufferedReader said = script.inputReader(StandardCharsets.UTF_8);
+                assertThat(said.readLine()).startsWith("nbd://127.0.0.1:" + port + "/disk is a thin volume");
+                parts.addAll(script.children().toList());
+                final String orders = "http://127.0.0.1:" + (port + 1);
+                assertThat(curl(start == 1 ? "PUT" : "GET", orders + "/second/8m/Thick"))
+                        .contains("disk 1024M THIN", "second 8M THICK");
+                assertThat(curl("PUT", orders + "/third/lots")).contains("write a size as in 512M");
+                assertThat(curl("PUT", orders + "/fourth/1T/thick")).contains("add space");
+                assertThat(curl("GET", orders)).doesNotContain("fourth");
+                if (start == 2) {
+                    assertThat(curl("GET", orders))
+                            .contains("tiered 1024M TIERED on node 3", "pinned 16M PINNED on node 3");
+                    // The pinned volume was allocated before it was attached.
+                    while (!curl("GET", orders).contains("attached=4, local=4")) {
+                        TimeUnit.MILLISECONDS.sleep(500);
+                    }
+                    assertThat(directory.resolve("disk3/fast/thick").toFile().list())
+                            .hasSize(4);
+                }
+                startVolumesAgain(command);
+            } finally {
+                script.toHandle().destroy();
+                script.waitFor();
+            }
+            assertThat(parts).hasSizeGreaterThanOrEqualTo(8).noneMatch(ProcessHandle::isAlive);
+        }
+    }
+
+    private void startVolumesAgain(final ProcessBuilder all) throws IOException, InterruptedException {
+        final Path pid = directory.resolve("volumes.pid");
+        final ProcessBuilder command = all.command("../examples/blockstore", directory.toString(), "volumes");
+        assertThat(command.start().inputReader(StandardCharsets.UTF_8).readLine())
+                .contains("volumes still runs");
+        final ProcessHandle old =
+                ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow();
+        old.destroy();
+        old.onExit().join();
+        command.environment().put("_JAVA_OPTIONS", "-Xmx30m");
+        final Process again = command.start();
+        try {
+            assertThat(again.inputReader(StandardCharsets.UTF_8).lines().anyMatch(line -> line.startsWith("serves")))
+                    .isTrue();
+            assertThat(pid).hasContent(String.valueOf(again.pid()));
+
+            askFor32MiB(again);
+            assertThat(again.exitValue()).as("it is out of memory").isEqualTo(3);
+        } finally {
+            again.destroy();
+            again.waitFor();
+        }
+    }
+
+    /** NBD's handshake for the export "disk", and a read. */
+    private void askFor32MiB(final Process service) throws IOException, InterruptedException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            final String handshake = "00000001" + "49484156454f5054" + "00000007" + "0000000a" + "000000046469736b0000";
+            final String read = "25609513" + "00".repeat(20) + "02000000";
+            socket.getOutputStream().write(HexFormat.of().parseHex(handshake + read));
+            assertThat(service.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    private static String curl(final String method, final String url) throws IOException {
+        final Process curl = new ProcessBuilder("curl", "-sS", "-X", method, url)
+                .redirectErrorStream(true)
+                .start();
+        return new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+}

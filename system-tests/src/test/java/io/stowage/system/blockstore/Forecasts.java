@@ -1,0 +1,76 @@
+package io.stowage.system.blockstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** The ranges that were shown for the end of balance or of a drain, and the true end. Times are ms since this was made. */
+final class Forecasts {
+    private static final int FROM_PERCENT = 10;
+
+    private record Forecast(long atMs, long percent, long soonestMs, long latestMs) {}
+
+    private final String what;
+    private final long startNs = System.nanoTime();
+    private final List<Forecast> shown = new ArrayList<>();
+    private long lastRunningMs;
+
+    Forecasts(final String what) {
+        this.what = what;
+    }
+
+    long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+    }
+
+    /** An answer has just come that it still runs. A latest end of 0 is no range. */
+    void add(final long askedAtMs, final long percent, final long soonestInMs, final long latestInMs) {
+        lastRunningMs = askedAtMs;
+        if (percent >= FROM_PERCENT) {
+            shown.add(new Forecast(
+                    askedAtMs, percent, askedAtMs + soonestInMs, latestInMs == 0 ? -1 : nowMs() + latestInMs));
+        }
+    }
+
+    /** An answer has just come that it has ended, so it did since the question before. Prints a range for each tenth, and gives those that were wrong. */
+    List<String> end() {
+        final long endMs = nowMs();
+        final List<Forecast> ranges =
+                shown.stream().filter(each -> each.latestMs >= 0).toList();
+        assertThat(ranges).as("ranges shown of the %s", what).hasSizeGreaterThan(10);
+        long tenth = 0;
+        for (final Forecast each : ranges) {
+            if (each.percent / 10 > tenth) {
+                tenth = each.percent / 10;
+                System.out.println(text(each));
+            }
+        }
+        final List<String> wrong = ranges.stream()
+                .filter(each -> endMs < each.soonestMs || lastRunningMs > each.latestMs)
+                .map(this::text)
+                .toList();
+        System.out.printf(
+                Locale.ROOT,
+                "%s ended at %.1f s: inside %d of %d ranges; %d answers had none%n",
+                what,
+                endMs / 1e3,
+                ranges.size() - wrong.size(),
+                ranges.size(),
+                shown.size() - ranges.size());
+        return wrong;
+    }
+
+    private String text(final Forecast each) {
+        return String.format(
+                Locale.ROOT,
+                "%s at %.1f s, %d %%: ends between %.1f and %.1f s",
+                what,
+                each.atMs / 1e3,
+                each.percent,
+                each.soonestMs / 1e3,
+                each.latestMs / 1e3);
+    }
+}

@@ -1,0 +1,109 @@
+package io.stowage.system.blockstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.tools.Cli;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Runs fio, QEMU and other programs against the volumes of a {@link BlockStore}. */
+final class NbdPrograms implements AutoCloseable {
+    private final Path root;
+    private final BlockStore store;
+    private final List<Process> relays = new ArrayList<>();
+
+    NbdPrograms(final Path root, final BlockStore store) {
+        this.root = root;
+        this.store = store;
+    }
+
+    String uri(final String volume) {
+        return "nbd://127.0.0.1:" + store.nbdPort() + '/' + volume;
+    }
+
+    /** QEMU's options for a volume. It reconnects when the volume service is back. */
+    String imageOptions(final String volume) {
+        return "driver=nbd,server.type=inet,server.host=127.0.0.1,server.port=" + store.nbdPort() + ",export=" + volume
+                + ",reconnect-delay=300,open-timeout=300";
+    }
+
+    /** Returns a URI that outlasts the volume service, because it goes through QEMU as a virtual machine does. */
+    String relay(final String volume) throws IOException {
+        final Path socket = root.resolve(volume + ".sock");
+        relays.add(new ProcessBuilder(
+                        "qemu-nbd",
+                        "--persistent",
+                        "--shared=4",
+                        "--socket",
+                        socket.toString(),
+                        "--image-opts",
+                        imageOptions(volume))
+                .redirectErrorStream(true)
+                .redirectOutput(root.resolve(volume + "-relay.log").toFile())
+                .start());
+        store.await(() -> Files.exists(socket) ? "" : "qemu-nbd does not listen");
+        return "nbd+unix:///?socket=" + socket;
+    }
+
+    /** Returns the results of fio's jobs. The options are separated by spaces. Any I/O error or wrong byte fails it. */
+    JsonNode fio(final String uri, final String options) throws IOException, InterruptedException {
+        final Path report = Files.createTempFile(root, "fio", ".json");
+        final List<String> command = new ArrayList<>(List.of(
+                "fio",
+                "--output-format=json",
+                "--output=" + report,
+                "--ioengine=nbd",
+                "--uri=" + uri,
+                "--verify_fatal=1",
+                "--verify_state_save=0"));
+        command.addAll(List.of(options.split(" ")));
+        run(command.toArray(String[]::new));
+        final String text = Files.readString(report);
+        final JsonNode jobs = Cli.parse(text.substring(text.indexOf('{'))).get("jobs");
+        jobs.forEach(job -> assertThat(job.get("error").asInt()).as(text).isZero());
+        return jobs;
+    }
+
+    String run(final String... command) throws IOException, InterruptedException {
+        final List<String> words = new ArrayList<>(List.of(command));
+        words.set(0, find(command[0]));
+        final Path log = Files.createTempFile(root, command[0], ".log");
+        final Process process = new ProcessBuilder(words)
+                .directory(root.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            final int status = process.waitFor();
+            final String said = Files.readString(log, StandardCharsets.ISO_8859_1);
+            assertThat(status).as("%s: %s", words, said).isZero();
+            Files.delete(log);
+            return said;
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+    }
+
+    /** The programs for file systems are not on every user's path. Empty where there is none. */
+    static String find(final String program) {
+        return Stream.of((System.getenv("PATH") + ":/usr/sbin").split(File.pathSeparator))
+                .map(folder -> Path.of(folder, program))
+                .filter(Files::isExecutable)
+                .map(Path::toString)
+                .findFirst()
+                .orElse("");
+    }
+
+    @Override
+    public void close() {
+        relays.forEach(Process::destroyForcibly);
+    }
+}

@@ -1,0 +1,67 @@
+package io.stowage.system.blockstore;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Each layout and location that the extents of one volume of a {@link BlockStore} have had, read from its append-only table. */
+record TableHistory(long firstExtent, Map<Long, List<State>> extents) {
+    private static final int INDEX_BITS = 20;
+
+    /** @param chunks in shard order, stale ones too. */
+    record State(String layout, List<Integer> chunks) {}
+
+    static TableHistory of(final BlockStore store, final String volume) {
+        final String text;
+        try {
+            text = Files.readString(store.table());
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        long id = 0;
+        final Map<Long, List<State>> extents = new TreeMap<>();
+        for (final String line :
+                text.substring(0, text.lastIndexOf('\n')).lines().toList()) {
+            final String[] words = line.split(" ", -1);
+            if (words[0].equals("volume") && words[2].equals(volume)) {
+                id = Long.parseLong(words[1]);
+            } else if (words[0].equals("extent") && Long.parseLong(words[1]) >> INDEX_BITS == id) {
+                final State state = new State(
+                        words[2],
+                        Stream.of(words)
+                                .skip(4)
+                                .map(chunk -> Math.abs(Integer.parseInt(chunk)))
+                                .toList());
+                final List<State> states = extents.computeIfAbsent(Long.parseLong(words[1]), _ -> new ArrayList<>());
+                if (states.isEmpty() || !states.getLast().equals(state)) {
+                    states.add(state);
+                }
+            }
+        }
+        return new TableHistory(id << INDEX_BITS, extents);
+    }
+
+    State now(final long extent) {
+        return Objects.requireNonNull(extents.get(extent)).getLast();
+    }
+
+    /** The extent of each change from one layout to another, or of each move within one layout. */
+    List<Long> changes(final String from, final String to) {
+        final List<Long> changed = new ArrayList<>();
+        extents.forEach((id, states) -> {
+            for (int i = 1; i < states.size(); i++) {
+                if (states.get(i - 1).layout.equals(from)
+                        && states.get(i).layout.equals(to)) {
+                    changed.add(id);
+                }
+            }
+        });
+        return changed;
+    }
+}

@@ -1,0 +1,54 @@
+package io.stowage.system.blockstore;
+
+import io.stowage.faults.Authority;
+import io.stowage.faults.FreePorts;
+import io.stowage.system.fixture.MemberFleet;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Three members with secrets and a TLS listener each, which run on nodes 1, 3 and 5 of a {@link BlockStore}. */
+record TlsCluster(MemberFleet fleet, String channel, Path ca) implements AutoCloseable {
+    static final List<Integer> MEMBER_NODES = List.of(1, 3, 5);
+
+    /** Returns when the members are at the newest feature level. */
+    static TlsCluster start(final Path scratch) {
+        final Authority authority = new Authority(scratch.resolve("ca"));
+        final List<String> hosts =
+                MEMBER_NODES.stream().map(BlockStore::address).toList();
+        final Authority.Issued issued =
+                authority.issue("members", "/CN=members", "IP:" + String.join(",IP:", hosts), 30);
+        final int port = FreePorts.inARow(10);
+        final MemberFleet fleet = MemberFleet.configured(scratch.resolve("members"), member ->
+                """
+                cluster.node = "node%d"
+                tls.endpoint = "%s:%d"
+                tls.member-name = "%2$s"
+                tls.certificate = "%s"
+                tls.key = "%s"
+                """.formatted(MEMBER_NODES.get(member), hosts.get(member), port, issued.certificate(), issued.key()));
+        try {
+            fleet.awaitCaughtUp();
+            fleet.awaitLevel(true);
+        } catch (final AssertionError failure) {
+            fleet.close();
+            throw failure;
+        }
+        final String channel =
+                hosts.stream().map(host -> host + ':' + port).collect(Collectors.joining(",", "tls:", ""));
+        return new TlsCluster(fleet, channel, authority.ca());
+    }
+
+    /** Starts a block store whose daemons and volume service connect over TLS. */
+    BlockStore blockStore(final Path root, final String diskSize, final String... javaOptions) {
+        final List<String> options = new ArrayList<>(List.of(javaOptions));
+        options.add("-DtlsCa=" + ca);
+        return new BlockStore(root, fleet.root(), channel, channel, diskSize, options);
+    }
+
+    @Override
+    public void close() {
+        fleet.close();
+    }
+}

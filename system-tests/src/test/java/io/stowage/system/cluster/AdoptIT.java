@@ -1,0 +1,277 @@
+package io.stowage.system.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.codecs.Role;
+import io.stowage.faults.FreePorts;
+import io.stowage.server.session.Secrets;
+import io.stowage.server.session.SecretsFile;
+import io.stowage.system.fixture.Program;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.system.fixture.SmallServer;
+import io.stowage.system.load.AcknowledgedSpace;
+import io.stowage.system.load.FaultClients;
+import io.stowage.system.load.ReservationLoad;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A server under load goes on as three members, as five, as three, and as one server again: what was acknowledged is there each time. */
+@Tag("slow")
+class AdoptIT {
+    private static final int ANSWERS = 400;
+    private static final int EMS = 4;
+    private static final int MOST_MEMBERS = 5;
+    private static final int PORTS_APART = 6;
+
+    private final AcknowledgedSpace space = new AcknowledgedSpace();
+    private final int port = FreePorts.inARow(PORTS_APART * MOST_MEMBERS);
+
+    @TempDir
+    private Path scratch;
+
+    private long stoppedNs;
+
+    @Test
+    @Timeout(900)
+    @Tag("long")
+    void shouldKeepAllThatWasAcknowledgedFromOneToThreeToFiveAndBack() {
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
+        final Random random = new Random(seed);
+        final Path single = scratch.resolve("single");
+        ServerProcess.run(Program.present(), "init", "--dir", single.toString());
+        final Secrets secrets = SecretsFile.read(single.resolve("secrets"));
+        try (FaultClients clients = new FaultClients()) {
+            clients.secrets(role -> Objects.requireNonNull(secrets.of(role)));
+            serveAlone(clients, random, single, true);
+            adopt(single, "three", 3);
+            final ServerProcess old = run("serve", "--dir", single.toString());
+            assertThat(old.awaitExit()).isEqualTo(1);
+            assertThat(String.join("\n", old.output())).contains("was handed over to other servers");
+
+            serveAsMembers(clients, random, "three", 3);
+            adopt(scratch.resolve("three").resolve("member-1"), "five", 5);
+            serveAsMembers(clients, random, "five", 5);
+            adopt(scratch.resolve("five").resolve("member-1"), "fewer", 3);
+            serveAsMembers(clients, random, "fewer", 3);
+            adopt(scratch.resolve("fewer").resolve("member-0"), "alone", 0);
+            serveAlone(clients, random, scratch.resolve("alone"), false);
+        }
+    }
+
+    @Test
+    @Timeout(300)
+    void shouldRestoreAMemberWhoseSnapshotWasNotFlushed() throws IOException {
+        final Path members = scratch.resolve("members");
+        final String member = members.resolve("member-0").toString();
+        final String restored = scratch.resolve("restored").toString();
+        ServerProcess.run(Program.present(), "init", "--dir", members.toString(), "--members", endpoints(1));
+        try (ServerProcess server = run("serve", "--dir", member)) {
+            server.await("member 0 of cluster ");
+            ServerProcess.run(Program.present(), "pool", "create", "survivor", "--dir", member, "--timeout", "60");
+            ServerProcess.run(Program.present(), "cluster", "snapshot", "--dir", member, "--timeout", "60");
+        }
+        // Recording 0 is the log, and the others are the parts of the snapshot.
+        Files.write(Path.of(member, "archive", "1-0.rec"), new byte[0], StandardOpenOption.TRUNCATE_EXISTING);
+
+        final ServerProcess restore = run("cluster", "restore", "--from", member, "--dir", restored);
+
+        assertThat(restore.awaitExit()).as("%s", restore.output()).isZero();
+        try (ServerProcess server = run("serve", "--dir", restored, "--port", "0")) {
+            server.await("serving cluster ");
+            assertThat(ServerProcess.run(Program.present(), "pool", "list", "--dir", restored, "--timeout", "60"))
+                    .contains("survivor");
+        }
+    }
+
+    @Test
+    @Timeout(300)
+    void shouldRestoreABackupThatIsYoungerThanTheFirstSnapshotAndGiveNoIdAgain() {
+        final Path members = scratch.resolve("members");
+        final Path member = members.resolve("member-0");
+        final Path backup = scratch.resolve("backup");
+        final Path restored = scratch.resolve("restored");
+        ServerProcess.run(Program.present(), "init", "--dir", members.toString(), "--members", endpoints(1));
+        try (ServerProcess server = run("serve", "--dir", member.toString())) {
+            server.await("member 0 of cluster ");
+            ServerProcess.run(
+                    Program.present(),
+                    "chunk",
+                    "register",
+                    "127.0.0.41:9000",
+                    "--dir",
+                    member.toString(),
+                    "--timeout",
+                    "60");
+            final ServerProcess copy =
+                    run("cluster", "backup", "--once", "--dir", member.toString(), "--to", backup.toString());
+            assertThat(copy.awaitExit()).as("%s", copy.output()).isZero();
+        }
+
+        final ServerProcess adoption = run(
+                "cluster",
+                "adopt",
+                "--from",
+                backup.toString(),
+                "--dir",
+                restored.toString(),
+                "--config",
+                member.resolve("stowage.conf").toString());
+        assertThat(adoption.awaitExit()).as("%s", adoption.output()).isZero();
+
+        try (ServerProcess server = run("serve", "--dir", restored.toString(), "--port", "0")) {
+            server.await("serving cluster ");
+            assertThat(ServerProcess.run(
+                            Program.present(), "chunk", "list", "--dir", restored.toString(), "--timeout", "60"))
+                    .contains("127.0.0.41");
+            requireIdsRaised(restored);
+        }
+
+        final Path again = scratch.resolve("again");
+        ServerProcess.run(
+                Program.present(),
+                "cluster",
+                "adopt",
+                "--from",
+                backup.toString(),
+                "--dir",
+                again.toString(),
+                "--config",
+                member.resolve("stowage.conf").toString(),
+                "--members",
+                endpoints(1));
+        try (ServerProcess server =
+                run("serve", "--dir", again.resolve("member-0").toString())) {
+            server.await("member 0 of cluster ");
+            requireIdsRaised(again.resolve("member-0"));
+        }
+    }
+
+    /** Id 2 may have been given since the backup. */
+    private static void requireIdsRaised(final Path directory) {
+        assertThat(ServerProcess.run(
+                        Program.present(),
+                        "chunk",
+                        "register",
+                        "127.0.0.42:9000",
+                        "--timeout",
+                        "60",
+                        "--dir",
+                        directory.toString()))
+                .containsPattern("chunk \\d{9,} is registered");
+    }
+
+    /** Killed under load. */
+    private void serveAlone(
+            final FaultClients clients, final Random random, final Path directory, final boolean isFirst) {
+        try (ServerProcess server = run("serve", "--dir", directory.toString(), "--port", "0")) {
+            final String channel = SmallServer.channel(server);
+            load(clients, random, channel, isFirst);
+            server.kill();
+            server.awaitExit();
+        }
+    }
+
+    private void serveAsMembers(
+            final FaultClients clients, final Random random, final String folder, final int members) {
+        final List<ServerProcess> processes = new ArrayList<>();
+        try {
+            for (int member = 0; member < members; member++) {
+                processes.add(run(
+                        "serve",
+                        "--dir",
+                        scratch.resolve(folder).resolve("member-" + member).toString()));
+            }
+            load(clients, random, "cluster:" + endpoints(members), false);
+            wipeAndRejoin(processes.getLast(), scratch.resolve(folder).resolve("member-" + (members - 1)));
+            processes.forEach(ServerProcess::terminate);
+            processes.forEach(ServerProcess::awaitExit);
+        } finally {
+            CloseHelper.closeAll(processes);
+        }
+    }
+
+    /** What the cluster began with is not in its log: an empty member must fetch the snapshot. */
+    private static void wipeAndRejoin(final ServerProcess member, final Path directory) {
+        member.terminate();
+        member.awaitExit();
+        for (final String state : List.of("cluster", "archive", "journal", "snapshots")) {
+            IoUtil.delete(directory.resolve(state).toFile(), true);
+        }
+        try (ServerProcess empty = run("serve", "--dir", directory.toString())) {
+            empty.await("has fetched the state");
+            empty.await("loaded the snapshot");
+        }
+    }
+
+    /** Looks for what was acknowledged before, then asks for more, to the last moment. */
+    private void load(final FaultClients clients, final Random random, final String channel, final boolean isFirst) {
+        try (BlockingOperator operator =
+                BlockingOperator.connect(clients.session(channel, Role.OPERATOR), FaultClients.TIMEOUT_NS)) {
+            if (!isFirst) {
+                System.out.println("served again after "
+                        + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - stoppedNs) + " ms, at "
+                        + channel.substring(0, channel.indexOf(':')));
+            }
+            clients.connectChunks(channel);
+            if (isFirst) {
+                for (int em = 1; em <= EMS; em++) {
+                    operator.connectEm(em, 1).outcome().orThrow();
+                }
+            }
+            space.reconcile(operator, EMS);
+            assertThat(operator.chunks()).hasSize(FaultClients.CHUNKS);
+        }
+        try (ReservationLoad load =
+                new ReservationLoad(clients.session(channel, Role.OPERATOR), random, space, EMS, 1)) {
+            load.run(ANSWERS);
+            stoppedNs = System.nanoTime();
+        }
+    }
+
+    private void adopt(final Path from, final String to, final int members) {
+        final Path folder = scratch.resolve(to);
+        final List<String> command =
+                new ArrayList<>(List.of("cluster", "adopt", "--from", from.toString(), "--dir", folder.toString()));
+        if (members > 0) {
+            command.addAll(List.of("--members", endpoints(members)));
+        }
+        final ServerProcess adoption = run(command.toArray(String[]::new));
+        final int status = adoption.awaitExit();
+        assertThat(status).as("%s", String.join("\n", adoption.output())).isZero();
+        assertThat(Files.exists(from.resolve("given-away"))).isTrue();
+    }
+
+    private String endpoints(final int members) {
+        return IntStream.range(0, members)
+                .mapToObj(member -> member + "=localhost:" + (port + PORTS_APART * member))
+                .collect(Collectors.joining(","));
+    }
+
+    private static ServerProcess run(final String... args) {
+        final List<String> all = new ArrayList<>(List.of(args));
+        all.addAll(SmallServer.settings(
+                "cluster.log-term-bytes=1MiB",
+                "cluster.log-segment-bytes=4MiB",
+                "cluster.election-timeout=3s",
+                "cluster.startup-canvass-timeout=20s",
+                "cluster.hash-interval-bytes=4KiB"));
+        return ServerProcess.start(all.toArray(String[]::new));
+    }
+}

@@ -1,0 +1,62 @@
+package io.stowage.system.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.system.fixture.HostsFile;
+import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.load.FaultClients;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The members' names disappear from the hosts file that they use in place of DNS. */
+@Tag("slow")
+class DnsOutageIT {
+    private static final List<String> NAMES = List.of("alpha", "beta", "gamma");
+    private static final int SOME = 20;
+
+    @TempDir
+    private Path scratch;
+
+    @Test
+    @Timeout(600)
+    void shouldFailOverAndRestartWhileNoNameResolves() {
+        final HostsFile ofMembers = new HostsFile(scratch.resolve("hosts"));
+        final HostsFile ofClients = new HostsFile(scratch.resolve("client-hosts"));
+        for (int member = 0; member < MemberFleet.MEMBERS; member++) {
+            ofMembers.point(NAMES.get(member), "127.0.0." + (2 + member));
+            ofClients.point(NAMES.get(member), "127.0.0." + (2 + member));
+        }
+        try (MemberFleet fleet = new MemberFleet(
+                        scratch.resolve("members"),
+                        NAMES,
+                        List.of(ofMembers.machineOption(), "-Dsun.net.inetaddr.ttl=0"));
+                FaultClients clients = new FaultClients(FaultClients.CAPACITY_BYTES, ofClients);
+                ClusterLoad load = new ClusterLoad(fleet, clients, new Random(1))) {
+            // given
+            final int leader = fleet.awaitLeader();
+            load.during(() -> !Files.exists(fleet.directory(leader).resolve("cluster/member-addresses")));
+            NAMES.forEach(ofMembers::remove);
+
+            // when
+            fleet.process(leader).kill();
+
+            // then
+            load.answers(SOME);
+            assertThat(fleet.process(fleet.awaitLeaderOtherThan(leader)).await("DNS"))
+                    .contains("last known address");
+
+            // when
+            fleet.start(leader);
+
+            // then
+            load.untilCaughtUp(leader);
+            load.reconcile();
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.stowage.system.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.system.fixture.MemberFleet;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The leader counts a member for seconds after it has ended; whoever believed it would stop the next one too early. */
+@Timeout(120)
+@Tag("slow")
+class EndedMemberIT {
+    @TempDir
+    private Path folder = Path.of("");
+
+    @Test
+    void shouldNotCallAMemberThatHasEndedAFollower() {
+        try (MemberFleet members = new MemberFleet(folder)) {
+            // given
+            members.awaitCaughtUp();
+            final int follower = (members.awaitLeader() + 1) % MemberFleet.MEMBERS;
+            assertThat(members.role(follower)).isEqualTo("FOLLOWER");
+
+            // when
+            members.process(follower).terminate();
+            members.process(follower).awaitExit();
+
+            // then
+            assertThat(members.role(follower)).isEqualTo("SILENT");
+        }
+    }
+}

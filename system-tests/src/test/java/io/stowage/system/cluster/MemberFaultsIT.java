@@ -1,0 +1,151 @@
+package io.stowage.system.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import io.stowage.faults.LoopFileSystem;
+import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.fixture.MemberNet;
+import io.stowage.system.fixture.SettableClock;
+import io.stowage.system.standalone.ClockStepIT;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A cluster whose members are killed, cut off or out of disk forgets nothing, and promises nothing twice. */
+@Tag("long")
+@Timeout(900)
+class MemberFaultsIT {
+    private static final int STRIKES = Integer.getInteger("tests.faults.member-faults", 1);
+
+    private static final int FULL = 2;
+    private static final long DISK_BYTES = 256 << 20;
+    /** Less than the journal wants to be free. */
+    private static final long FREE_BYTES = 256 << 10;
+
+    @TempDir
+    private Path scratch;
+
+    @Test
+    void shouldServeOnWithoutAFollower() {
+        // Nobody may take the leader for dead because the machine is slow.
+        try (MemberFleet members = new MemberFleet(scratch, "cluster.election-timeout=10s")) {
+            final MemberFaults.Counts counts = run(members, MemberFault.killFollower());
+
+            assertThat(counts.leaderChanges()).isZero();
+        }
+    }
+
+    @Test
+    void shouldGoOnWithoutItsLeader() {
+        try (MemberFleet members = new MemberFleet(scratch)) {
+            final MemberFaults.Counts counts = run(members, MemberFault.killLeader());
+
+            assertThat(counts.leaderChanges()).isEqualTo(STRIKES);
+        }
+    }
+
+    @Test
+    void shouldHearNothingMoreFromALeaderThatStoodStill() {
+        try (MemberFleet members = new MemberFleet(scratch)) {
+            final MemberFaults.Counts counts = run(members, MemberFault.stopLeader());
+
+            assertThat(counts.leaderChanges()).isEqualTo(STRIKES);
+        }
+    }
+
+    @Test
+    void shouldServeOnWhenTheClocksAreSet() {
+        final SettableClock clock = ClockStepIT.clock(scratch);
+        try (MemberFleet members = MemberFleet.behind(clock.prefix(), scratch)) {
+            final MemberFaults.Counts counts = run(members, MemberFault.setClocks(clock, new Random(1)));
+
+            assertThat(counts.leaderChanges()).isZero();
+        }
+    }
+
+    @Test
+    void shouldForgetNothingWhereAllMembersAreKilledAtOnce() {
+        try (MemberFleet members = new MemberFleet(scratch)) {
+            run(members, MemberFault.killAll());
+        }
+    }
+
+    @Test
+    void shouldHearNothingFromALeaderThatIsCutOffFromTheOthers() {
+        try (MemberNet net = net();
+                MemberFleet members = MemberFleet.in(net, scratch)) {
+            final MemberFaults.Counts counts = run(members, MemberFault.partition(net));
+
+            assertThat(counts.leaderChanges()).isEqualTo(STRIKES);
+        }
+    }
+
+    @Test
+    void shouldGoOnWithoutALeaderWhoseMachineIsCutOff() {
+        try (MemberNet net = net();
+                MemberFleet members = MemberFleet.in(net, scratch)) {
+            final MemberFaults.Counts counts = run(members, MemberFault.isolation(net));
+
+            assertThat(counts.leaderChanges()).isEqualTo(STRIKES);
+        }
+    }
+
+    @Test
+    void shouldServeOnWhereOneMembersDiskIsFullAndTakeItBack() {
+        try (MemberFleet members = withDisk()) {
+            run(members, MemberFault.fillDisk(FULL, FREE_BYTES));
+        }
+    }
+
+    /** At {@code journal.sync = process}: what this member had not written is gone from it, and comes back from the others. */
+    @ParameterizedTest
+    @ValueSource(strings = {"ext4", "xfs"})
+    void shouldTakeAMemberBackThatHasLostItsPower(final String type) throws Exception {
+        try (LoopFileSystem disk = disk(type);
+                MemberFleet members = MemberFleet.on(scratch, FULL, disk)) {
+            final MemberPowerLoss loss = new MemberPowerLoss(FULL, disk);
+            run(members, loss);
+        }
+    }
+
+    private LoopFileSystem disk(final String type) throws Exception {
+        try {
+            return LoopFileSystem.create(scratch, type, MembersPowerLossIT.DISK_BYTES);
+        } catch (final IOException cannot) {
+            return abort("no power loss can be made here: " + cannot.getMessage());
+        }
+    }
+
+    private MemberFleet withDisk() {
+        try {
+            return MemberFleet.withDisk(scratch, FULL, DISK_BYTES);
+        } catch (final IOException cannot) {
+            return abort("no full disk can be made here: " + cannot.getMessage());
+        }
+    }
+
+    private static MemberNet net() {
+        try {
+            return MemberNet.create(MemberFleet.MEMBERS);
+        } catch (final IOException cannot) {
+            return abort("no network of namespaces can be made here: " + cannot.getMessage());
+        }
+    }
+
+    private static MemberFaults.Counts run(final MemberFleet members, final MemberFault fault) {
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
+        final MemberFaults.Counts counts = new MemberFaults(members, fault, STRIKES, seed, System.out::println).run();
+        System.out.println(counts);
+        assertThat(counts.answers()).isPositive();
+        assertThat(counts.refused()).as("chunks were full").isPositive();
+        return counts;
+    }
+}

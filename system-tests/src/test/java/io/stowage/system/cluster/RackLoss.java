@@ -1,0 +1,253 @@
+package io.stowage.system.cluster;
+
+import io.stowage.client.StowageException;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.Role;
+import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.system.load.FaultClients;
+import io.stowage.system.load.FleetProcess;
+import io.stowage.system.load.LivingChunks;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+
+/**
+ * Two hundred chunks in ten racks and sixteen extent managers at work with a cluster of three members; then one rack is killed. All that it had is rebuilt elsewhere,
+ * no chunk ever runs more repositions than it may, and in the end the server counts what the tables hold.
+ */
+final class RackLoss {
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final int RACKS = 10;
+    private static final int EMS = 16;
+    private static final int EXTENTS = 250;
+    static final int SLOTS = 2;
+    private static final long COPY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LOOK_INTERVAL_MS = 250;
+    private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(4);
+    private static final double NS_PER_SECOND = 1e9;
+
+    private final MemberFleet members;
+    private final FaultClients clients;
+    private final List<RebuildingEm> ems = new ArrayList<>();
+    private final IdleStrategy idle = new BackoffIdleStrategy();
+    private boolean isUnderLoad;
+    private volatile boolean isOver;
+    private volatile int mostSlots;
+
+    private RackLoss(final MemberFleet members, final FaultClients clients) {
+        this.members = members;
+        this.clients = clients;
+    }
+
+    /**
+     * What was seen.
+     *
+     * @param tookNs    from the news that the first chunk is lost to the end of the last copy.
+     * @param boundNs   that the copies take if no slot is idle for a moment.
+     * @param mostSlots that were held at a chunk, as often as that was looked at.
+     */
+    record Counts(long rebuilt, long tookNs, long boundNs, int mostSlots) {
+        @Override
+        public String toString() {
+            return String.format(
+                    Locale.ROOT,
+                    "%,d segments rebuilt in %.1f s, %.2f times the bound of %.1f s; at most %d slots of a chunk taken",
+                    rebuilt,
+                    tookNs / NS_PER_SECOND,
+                    (double) tookNs / boundNs,
+                    boundNs / NS_PER_SECOND,
+                    mostSlots);
+        }
+    }
+
+    static Counts run(final Path scratch, final boolean killsLeader) {
+        try (MemberFleet members = new MemberFleet(
+                        scratch,
+                        "limits.chunks=256",
+                        "limits.nodes=64",
+                        "limits.domains=256",
+                        "limits.extent-managers=32",
+                        "limits.space-rows=65536",
+                        "cluster.election-timeout=2s");
+                FaultClients clients = FaultClients.patient(PATIENCE_NS)) {
+            clients.secrets(members::secret);
+            members.awaitLeader();
+            final RackLoss loss = new RackLoss(members, clients);
+            loss.configure();
+            try (LivingChunks others = Rack.start(members.datagramChannel(), members.secret(Role.CHUNK), 1, RACKS - 1);
+                    ServerProcess doomed = ServerProcess.start(
+                            List.of(),
+                            List.of(),
+                            FleetProcess.present(),
+                            Rack.class.getName(),
+                            members.datagramChannel(),
+                            "0",
+                            members.directory(0).resolve("secrets").toString())) {
+                others.awaitAlive();
+                doomed.await(Rack.ALIVE);
+                return loss.run(doomed, killsLeader);
+            } finally {
+                CloseHelper.closeAll(loss.ems);
+            }
+        }
+    }
+
+    private Counts run(final ServerProcess doomed, final boolean killsLeader) {
+        final Set<Integer> rack = chunksOfTheRack();
+        for (int em = 1; em <= EMS; em++) {
+            ems.add(new RebuildingEm(
+                    clients.session(members.channel(), Role.EXTENT_MANAGER)
+                            .senderId(em)
+                            .incarnation(1),
+                    rack,
+                    COPY_NS));
+        }
+        await("not every extent was placed", () -> {
+            boolean isFull = true;
+            for (final RebuildingEm em : ems) {
+                isFull &= em.fill(EXTENTS);
+            }
+            return isFull;
+        });
+        isUnderLoad = true;
+        final Thread watch = Thread.ofPlatform().name("slots").start(this::watch);
+        try {
+            return lose(rack, doomed, killsLeader);
+        } finally {
+            isOver = true;
+            watch.interrupt();
+        }
+    }
+
+    private Counts lose(final Set<Integer> rack, final ServerProcess doomed, final boolean killsLeader) {
+        doomed.kill();
+        await("the rack is not taken for lost", () -> ems.stream().allMatch(em -> em.lostChunks() > 0));
+        final long lostNs = System.nanoTime();
+        final long segments = ems.stream().mapToLong(em -> em.on(rack)).sum();
+        if (killsLeader) {
+            await(
+                    "half of it is not rebuilt",
+                    () -> ems.stream().mapToLong(RebuildingEm::rebuilt).sum() > segments / 2);
+            members.process(members.awaitLeader()).kill();
+        }
+        await(
+                "not everything is rebuilt",
+                () -> ems.stream().allMatch(em -> em.lostChunks() >= rack.size() && em.missing() == 0));
+        final long tookNs = System.nanoTime() - lostNs;
+        final long rebuilt = ems.stream().mapToLong(RebuildingEm::rebuilt).sum();
+        settle(rack);
+        return new Counts(rebuilt, tookNs, 2 * rebuilt * COPY_NS / ((RACKS - 1) * Rack.CHUNKS * SLOTS), mostSlots);
+    }
+
+    private BlockingOperator operator() {
+        return BlockingOperator.connect(clients.session(members.channel(), Role.OPERATOR), FaultClients.TIMEOUT_NS);
+    }
+
+    private void configure() {
+        try (BlockingOperator operator = operator()) {
+            operator.configure(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 15_000).orThrow();
+            operator.configure(ConfigKey.RECOVER_DELAY_MS, 16_000).orThrow();
+            operator.configure(ConfigKey.MASS_FAILURE_SHARE_PPM, 500_000).orThrow();
+            operator.configure(ConfigKey.MASS_FAILURE_NODE_CHUNKS, 1_000).orThrow();
+            operator.configure(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, SLOTS).orThrow();
+        }
+    }
+
+    private Set<Integer> chunksOfTheRack() {
+        try (BlockingOperator operator = operator()) {
+            final Set<Integer> nodes = operator.nodes().stream()
+                    .filter(node -> node.rack().equals("rack-0"))
+                    .map(NodeRow::node)
+                    .collect(Collectors.toSet());
+            return operator.chunks().stream()
+                    .filter(chunk -> nodes.contains(chunk.node()))
+                    .map(ChunkRow::chunk)
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    /** Nothing runs, nothing is reserved, and each chunk is counted what the tables have there. */
+    private void settle(final Set<Integer> rack) {
+        isUnderLoad = false;
+        await("not every request was answered", () -> ems.stream().allMatch(RebuildingEm::isSettled));
+        ems.forEach(RebuildingEm::report);
+        await("not every report took effect", () -> ems.stream().allMatch(RebuildingEm::isSettled));
+        final Map<Integer, Long> held = new HashMap<>();
+        ems.forEach(em -> em.forEachReplica(chunk -> held.merge(chunk, 1L, Long::sum)));
+        try (BlockingOperator operator = operator()) {
+            final long running = operator.recovery().stream()
+                    .mapToLong(RecoveryRow::repositions)
+                    .sum();
+            require(running == 0, running + " repositions still hold slots");
+            // One by one: the channels of these members are too small for all at once.
+            operator.chunks()
+                    .forEach(chunk -> operator.space(chunk.chunk()).forEach(row -> {
+                        require(row.thickPending() + row.thickRx() == 0, "something is still reserved: " + row);
+                        require(
+                                row.segments() == held.getOrDefault(row.chunk(), 0L),
+                                "the tables have " + held.get(row.chunk()) + " segments there: " + row);
+                        require(
+                                row.segments() == 0 || !rack.contains(row.chunk()),
+                                "the rack still has segments: " + row);
+                    }));
+        }
+    }
+
+    private static void require(final boolean holds, final String otherwise) {
+        if (!holds) {
+            throw new AssertionError(otherwise);
+        }
+    }
+
+    private void await(final String otherwise, final BooleanSupplier condition) {
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+        while (!condition.getAsBoolean()) {
+            int work = 0;
+            for (final RebuildingEm em : ems) {
+                work += em.poll();
+                if (isUnderLoad) {
+                    em.load();
+                }
+            }
+            idle.idle(work);
+            final long nowNs = System.nanoTime();
+            require(
+                    nowNs - deadlineNs < 0,
+                    otherwise + ": "
+                            + ems.stream().mapToLong(RebuildingEm::missing).sum() + " segments are missing, "
+                            + ems.stream().mapToLong(RebuildingEm::rebuilt).sum() + " are rebuilt");
+        }
+    }
+
+    /** Looks at the slots of all chunks again and again, in a thread of its own: a member that dies keeps an answer back. */
+    private void watch() {
+        while (!isOver) {
+            try (BlockingOperator operator = operator()) {
+                while (!isOver) {
+                    operator.slots().values().forEach(held -> mostSlots = Math.max(mostSlots, held));
+                    TimeUnit.MILLISECONDS.sleep(LOOK_INTERVAL_MS);
+                }
+            } catch (final StowageException leaderDied) {
+                // The next one answers.
+            } catch (final InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
+            }
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.stowage.system.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A rack of a real fleet is killed under load, and everything is redundant again; so it is when the leader dies in the middle. */
+@Tag("long")
+class RackLossIT {
+    @TempDir
+    private Path scratch;
+
+    @ParameterizedTest(name = "leader killed: {0}")
+    @ValueSource(booleans = {false, true})
+    @Timeout(600)
+    void shouldRebuildWhatARackHad(final boolean killsLeader) {
+        final RackLoss.Counts counts = RackLoss.run(scratch, killsLeader);
+
+        System.out.println((killsLeader ? "with a change of leader: " : "a rack killed: ") + counts);
+        assertThat(counts.rebuilt()).isGreaterThan(500);
+        assertThat(counts.mostSlots()).isBetween(1, RackLoss.SLOTS);
+    }
+}

@@ -1,0 +1,135 @@
+package io.stowage.system.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import io.stowage.faults.FreePorts;
+import io.stowage.system.fixture.Program;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.tools.Cli;
+import io.stowage.tools.Stowage;
+import io.stowage.tools.cli.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An agent that is refused or cut off for a cause that passes serves once it has passed, and says so. */
+@Timeout(600)
+@Tag("slow")
+class AgentIT {
+
+    @TempDir
+    private Path scratch;
+
+    @Test
+    @Tag("long")
+    void shouldBeTakenOnceTheServerHasTheRightSecrets() throws IOException, InterruptedException {
+        final Path there = scratch.resolve("server");
+        final Path here = scratch.resolve("agent");
+        Cli.run("init", "--dir", there.toString()).text();
+        Cli.run("init", "--dir", here.toString()).text();
+        final String port = Integer.toString(FreePorts.inARow(2));
+        final String server = "localhost:" + port;
+        final String secrets = here.resolve("secrets").toString();
+
+        try (ServerProcess wrong = serve(there, port);
+                ServerProcess agent = ServerProcess.start(
+                        "agent",
+                        "--dir",
+                        here.toString(),
+                        "--connect",
+                        server,
+                        "--secrets",
+                        secrets,
+                        "--data-ip",
+                        "10.9.8.7")) {
+            agent.await("trying again");
+            wrong.kill();
+            wrong.awaitExit();
+            Files.copy(here.resolve("secrets"), there.resolve("secrets"), StandardCopyOption.REPLACE_EXISTING);
+
+            try (ServerProcess right = serve(there, port)) {
+                assertThat(right.isAlive()).isTrue();
+                while (!Cli.run("chunk", "list", "--timeout", "60", "--connect", server, "--secrets", secrets)
+                        .out()
+                        .contains("HEALTHY")) {
+                    TimeUnit.SECONDS.sleep(1);
+                }
+            }
+        }
+    }
+
+    /** Secrets are changed on thousands of nodes: none of them is started again for it. */
+    @Test
+    void shouldTakeNewSecretsWithoutARestart() throws IOException {
+        final Path there = scratch.resolve("server");
+        final Path here = scratch.resolve("agent");
+        Cli.run("init", "--dir", there.toString()).text();
+        Cli.run("init", "--dir", here.toString()).text();
+        final String port = Integer.toString(FreePorts.inARow(2));
+
+        try (ServerProcess server = serve(there, port);
+                ServerProcess agent =
+                        ServerProcess.start("agent", "--dir", here.toString(), "--connect", "localhost:" + port)) {
+            agent.await("trying again");
+            Files.copy(there.resolve("secrets.agent"), here.resolve("secrets"), StandardCopyOption.REPLACE_EXISTING);
+
+            agent.await("is HEALTHY");
+            assertThat(server.isAlive()).isTrue();
+        }
+    }
+
+    @Test
+    void shouldTellWhenTheServerIsLostAndWhenItIsBack() {
+        final Path there = scratch.resolve("server");
+        final String port = Integer.toString(FreePorts.inARow(2));
+        try (ServerProcess first = serve(there, port);
+                ServerProcess agent = ServerProcess.start(
+                        "agent", "--dir", scratch.resolve("agent").toString(), "--connect", "localhost:" + port)) {
+            agent.await("is HEALTHY");
+            first.kill();
+            first.awaitExit();
+            agent.await("is lost; reconnecting");
+
+            try (ServerProcess second = serve(there, port)) {
+                assertThat(second.isAlive()).isTrue();
+                agent.await("connected to localhost:" + port + " again");
+            }
+        }
+    }
+
+    @Test
+    void shouldNotTakeLoopbackForItsIdentityWhileTheNetworkIsDown() {
+        try (ServerProcess agent = ServerProcess.start(
+                List.of("unshare", "--map-root-user", "--net"),
+                List.of(),
+                Program.present(),
+                Stowage.class.getName(),
+                "agent",
+                "--dir",
+                scratch.resolve("agent").toString(),
+                "--connect",
+                "192.0.2.9:5707")) {
+            final int status = agent.awaitExit();
+            final String said = String.join("\n", agent.output());
+            assumeFalse(said.contains("unshare"), () -> "no network namespaces here: " + said);
+
+            assertThat(status).isEqualTo(ExitCode.FAILED);
+            assertThat(said).contains("this machine has no externally reachable address yet");
+            assertThat(scratch.resolve("agent").resolve("agent.json")).doesNotExist();
+        }
+    }
+
+    private static ServerProcess serve(final Path directory, final String port) {
+        final ServerProcess server = ServerProcess.start("serve", "--dir", directory.toString(), "--port", port);
+        server.await("serving cluster ");
+        return server;
+    }
+}

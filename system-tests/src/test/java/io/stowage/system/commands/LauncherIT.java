@@ -1,0 +1,370 @@
+package io.stowage.system.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.stowage.tools.Cli;
+import io.stowage.tools.TestServer;
+import io.stowage.tools.cli.ExitCode;
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The script that starts the command, and how it finds a Java. */
+@Timeout(240)
+class LauncherIT {
+    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final String FIND = ROOT.resolve(".mvn/find-jdk.sh").toString();
+    private static final String LOAD_MACHINE_CODE =
+            "-XX:+UnlockDiagnosticVMOptions -XX:+AOTAdapterCaching -Xlog:aot+codecache+init=info";
+
+    @TempDir
+    private Path scratch;
+
+    private record Ended(int status, String out, String err) {}
+
+    @Test
+    void shouldRunFromAnyDirectory() throws Exception {
+        assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
+
+        final Ended ended = run(scratch, Map.of(), ROOT.resolve("stowage").toString(), "--version");
+
+        assertThat(ended.err()).isEmpty();
+        assertThat(ended.status()).isZero();
+        assertThat(ended.out()).startsWith("stowage ");
+    }
+
+    @Test
+    void shouldShipPicocliInAFormThatTheClassCacheAccepts() throws Exception {
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(ROOT.resolve("tools/target/lib"), "picocli-4*.jar");
+                FileSystem jar = FileSystems.newFileSystem(jars.iterator().next())) {
+            assertThat(ClassFile.of()
+                            .parse(jar.getPath("picocli/CommandLine.class"))
+                            .majorVersion())
+                    .isGreaterThanOrEqualTo(ClassFile.JAVA_6_VERSION);
+        }
+    }
+
+    @Test
+    void shouldRunThroughALinkAndPassTheStatusOn() throws Exception {
+        assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
+        final Path link = Files.createSymbolicLink(scratch.resolve("stw"), ROOT.resolve("stowage"));
+
+        final Ended ended = run(scratch, Map.of(), link.toString(), "nonsense");
+
+        assertThat(ended.status()).isEqualTo(ExitCode.USAGE);
+        assertThat(ended.err()).isEqualTo("stowage: 'nonsense' is not known here (try 'stowage --help')\n");
+    }
+
+    @Test
+    void shouldCheckEachMemoryAccessInTheSimulator() throws Exception {
+        assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
+
+        final Ended ended =
+                run(scratch, Map.of("STOWAGE_OPTS", "-XshowSettings:properties"), ROOT + "/stowage", "sim", "--help");
+
+        assertThat(ended.err()).contains("io.stowage.bounds.unchecked = false");
+    }
+
+    @Test
+    void shouldReadNamesInUtf8WhereNoLocaleIsSet() throws Exception {
+        assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
+
+        // The shell makes the name: this machine's own locale may not know it.
+        final Ended ended = run(
+                scratch,
+                Map.of("LC_ALL", "C", "STOWAGE", ROOT.resolve("stowage").toString()),
+                "sh",
+                "-c",
+                "\"$STOWAGE\" config show --effective --dir . -D \"agent.zone=$(printf 'Z\\303\\274rich')\"");
+
+        assertThat(ended.out()).contains(" Z\u00FCrich ");
+    }
+
+    /** Of what is installed: the launcher, and the folder with its libraries. */
+    private Path install() throws IOException {
+        final Path lib = Files.createDirectories(scratch.resolve("installed/lib"));
+        try (Stream<Path> jars = Files.list(ROOT.resolve("tools/target/lib"))) {
+            for (final Path jar : jars.toList()) {
+                Files.createSymbolicLink(lib.resolve(jar.getFileName()), jar);
+            }
+        }
+        Files.copy(ROOT.resolve(".mvn/find-jdk.sh"), lib.resolve("find-jdk.sh"));
+        Files.copy(ROOT.resolve("tools/src/main/launcher/jvm.options"), lib.resolve("jvm.options"));
+        final Path bin = Files.createDirectory(scratch.resolve("installed/bin"));
+        return Files.copy(ROOT.resolve("stowage"), bin.resolve("stowage"), StandardCopyOption.COPY_ATTRIBUTES);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldStartFromACacheOnceAServerWasAsked() throws Exception {
+        assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
+        final String installed = install().toString();
+        final Path lib = scratch.resolve("installed/lib");
+        final Path server = Files.createDirectory(scratch.resolve("server"));
+        final Path caches = Files.createDirectories(scratch.resolve("caches/stowage"));
+        final Map<String, String> plain =
+                Map.of("XDG_CACHE_HOME", scratch.resolve("caches").toString());
+        final Map<String, String> logged = with(plain, "STOWAGE_OPTS", "-Xlog:aot=info:stderr");
+        final SoftAssertions softly = new SoftAssertions();
+        try (TestServer running = TestServer.launch(server)) {
+            assertThat(running.clusterId()).isNotEmpty();
+            final String[] status = {installed, "status", "--json", "--timeout", "60", "--dir", server.toString()};
+
+            // Where the loaded classes cannot be recorded, the command runs without.
+            final List<String> onAFullDisk = new ArrayList<>(List.of("sh", "-c", "ulimit -f 8000; exec \"$@\"", "sh"));
+            onAFullDisk.addAll(List.of(status));
+            assertRuns(softly, "a full disk", plain, onAFullDisk.toArray(String[]::new));
+            assertRuns(softly, "recording without sharing", with(plain, "STOWAGE_OPTS", "-Xshare:off"), status);
+
+            // The first one notes what it loads, and says nothing of that.
+            final Ended first = run(scratch, plain, status);
+            assertThat(first.err()).isEmpty();
+            assertThat(Cli.parse(first.out()).get("cluster").stringValue()).isEqualTo(running.clusterId());
+            final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
+            while (caches(caches).isEmpty()) {
+                assertThat(System.nanoTime()).as("a cache is made").isLessThan(deadlineNs);
+                TimeUnit.MILLISECONDS.sleep(100);
+            }
+
+            final Ended second = run(scratch, logged, status);
+            assertThat(second.err())
+                    .contains("Opened AOT cache " + caches(caches).getFirst());
+            assertThat(Cli.parse(second.out()).get("cluster").stringValue()).isEqualTo(running.clusterId());
+
+            assertStartsWhateverTheCacheHolds(softly, installed, caches(caches).getFirst(), plain);
+            softly.assertAll();
+
+            // Other libraries are another build, whose first command makes a cache of its own.
+            Files.createSymbolicLink(lib.resolve("more.jar"), anyJar(lib));
+            final Ended third = run(scratch, logged, installed, "--version");
+            assertThat(third.status()).isZero();
+            assertThat(third.err()).doesNotContain("startup-");
+        }
+    }
+
+    private void assertStartsWhateverTheCacheHolds(
+            final SoftAssertions softly, final String launcher, final Path cache, final Map<String, String> plain)
+            throws Exception {
+        final String[] version = {launcher, "--version"};
+        softly.assertThat(run(scratch, with(plain, "STOWAGE_OPTS", LOAD_MACHINE_CODE), version)
+                        .out())
+                .as("machine code, which another processor may not run")
+                .doesNotContain("AOT code entries");
+        assertRuns(softly, "no sharing", with(plain, "STOWAGE_OPTS", "-Xshare:off"), version);
+        assertRuns(softly, "another archive", with(plain, "JAVA_TOOL_OPTIONS", "-XX:SharedArchiveFile=x"), version);
+
+        final byte[] whole = Files.readAllBytes(cache);
+        final byte[] zeroed = whole.clone();
+        Arrays.fill(zeroed, 1 << 20, whole.length / 2, (byte) 0);
+        final byte[] foreign = new String(whole, StandardCharsets.ISO_8859_1)
+                .replaceFirst("Server VM", "Client VM")
+                .getBytes(StandardCharsets.ISO_8859_1);
+        for (final Map.Entry<String, byte[]> damaged : Map.of(
+                        "empty",
+                        new byte[0],
+                        "truncated",
+                        Arrays.copyOf(whole, whole.length / 2),
+                        "partly zeroed",
+                        zeroed,
+                        "of another JVM",
+                        foreign)
+                .entrySet()) {
+            Files.delete(cache);
+            Files.write(cache, damaged.getValue());
+            assertRuns(softly, damaged.getKey(), plain, version);
+        }
+
+        // Unlike a read-only directory, this stops root too.
+        final Path bin = Files.createDirectory(scratch.resolve("read-only"));
+        assertThat(Files.writeString(bin.resolve("rm"), "#!/bin/sh\nexit 1\n")
+                        .toFile()
+                        .setExecutable(true))
+                .isTrue();
+        Files.setLastModifiedTime(cache, FileTime.fromMillis(0));
+        assertRuns(softly, "outdated and undeletable", with(plain, "PATH", bin + ":" + System.getenv("PATH")), version);
+        Files.write(cache, whole);
+    }
+
+    private void assertRuns(
+            final SoftAssertions softly,
+            final String when,
+            final Map<String, String> variables,
+            final String... command)
+            throws Exception {
+        final Ended ended = run(scratch, variables, command);
+        softly.assertThat(ended.status()).as(when).isZero();
+    }
+
+    private static Map<String, String> with(
+            final Map<String, String> variables, final String name, final String value) {
+        final Map<String, String> more = new HashMap<>(variables);
+        more.put(name, value);
+        return more;
+    }
+
+    @Test
+    @Tag("long")
+    void shouldStartAServerFromACacheOnceOneHasRun() throws Exception {
+        assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
+        final String installed = install().toString();
+        final Path caches = Files.createDirectories(scratch.resolve("caches/stowage"));
+        final String home = scratch.resolve("caches").toString();
+        final String data = scratch.resolve("server").toString();
+        final ProcessBuilder first = new ProcessBuilder(installed, "serve", "--dir", data, "--port", "0")
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        first.environment().put("XDG_CACHE_HOME", home);
+        first.environment().remove("STOWAGE_CACHE");
+        final Process server = first.start();
+        try {
+            final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
+            while (caches(caches).isEmpty()) {
+                assertThat(System.nanoTime()).as("a cache is made").isLessThan(deadlineNs);
+                assertThat(server.waitFor(100, TimeUnit.MILLISECONDS))
+                        .as("the server has ended")
+                        .isFalse();
+            }
+        } finally {
+            server.destroy();
+            server.waitFor();
+        }
+
+        final Ended second = run(
+                scratch,
+                Map.of("XDG_CACHE_HOME", home, "STOWAGE_OPTS", "-Xlog:class+load:stdout " + LOAD_MACHINE_CODE),
+                installed,
+                "serve",
+                "--dir",
+                data,
+                "--port",
+                "0",
+                "--seconds",
+                "0.1");
+
+        assertThat(second.status()).isZero();
+        assertThat(second.out())
+                .contains("io.stowage.server.ServerAssembly source: shared objects file")
+                .as("what waits for a scrape or a recording")
+                .doesNotContain("JvmMetrics source", "BatchEvent source: file")
+                .as("machine code")
+                .doesNotContain("AOT code entries");
+    }
+
+    private static List<Path> caches(final Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.getFileName().toString().matches("(startup|server)-.*\\.aot"))
+                    .toList();
+        }
+    }
+
+    private static Path anyJar(final Path lib) throws IOException {
+        try (Stream<Path> files = Files.list(lib)) {
+            return files.filter(file -> file.toString().endsWith(".jar"))
+                    .findFirst()
+                    .orElseThrow()
+                    .toRealPath();
+        }
+    }
+
+    @Test
+    void shouldNameWhatItSawWhereNoJavaFits() throws Exception {
+        final Path old = home("old", "17.0.2");
+
+        final Ended ended = run(
+                scratch,
+                Map.of("JAVA_HOME", old.toString()),
+                "sh",
+                "-c",
+                ". '" + FIND + "'; stowage_find_java 99 javac; echo \"$?$stowage_java_seen\"");
+
+        assertThat(ended.out()).startsWith("1 " + old + " (release 17)");
+    }
+
+    @Test
+    void shouldPreferTheToldJava() throws Exception {
+        final Path told = home("told", "99.0.1");
+
+        final Ended ended = run(
+                scratch,
+                Map.of("JAVA_HOME", told.toString()),
+                "sh",
+                "-c",
+                ". '" + FIND + "'; stowage_find_java 99 javac && echo \"$stowage_java_home\"");
+
+        assertThat(ended.out()).isEqualTo(told + "\n");
+    }
+
+    /** The script finds its Java through the file beside it, so a finder that finds none stands for a machine without one. */
+    @Test
+    void shouldSayInOneLineThatItNeedsAJdk() throws Exception {
+        final Path copy = Files.copy(ROOT.resolve("stowage"), scratch.resolve("stowage"));
+        Files.createDirectory(scratch.resolve(".mvn"));
+        Files.writeString(scratch.resolve(".mvn/find-jdk.sh"), """
+                stowage_find_java() {
+                  stowage_java_seen=" /opt/java-17 (release 17)"
+                  return 1
+                }
+                """);
+
+        final Ended ended = run(scratch, Map.of(), "sh", copy.toString(), "up");
+
+        assertThat(ended.status()).isEqualTo(1);
+        assertThat(ended.out()).isEmpty();
+        assertThat(ended.err())
+                .isEqualTo("stowage: needs a JDK of release 25 or newer; seen: /opt/java-17 (release 17). Install one"
+                        + " (for example Eclipse Temurin 25) or set JAVA_HOME to it.\n");
+    }
+
+    private Path home(final String name, final String release) throws IOException {
+        final Path home = scratch.resolve(name);
+        Files.createDirectories(home.resolve("bin"));
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"" + release + "\"\n");
+        for (final String program : List.of("java", "javac")) {
+            final Path file = Files.writeString(home.resolve("bin").resolve(program), "#!/bin/sh\n");
+            assertThat(file.toFile().setExecutable(true)).isTrue();
+        }
+        return home;
+    }
+
+    private Ended run(final Path directory, final Map<String, String> environment, final String... command)
+            throws Exception {
+        final Path out = scratch.resolve("out.txt");
+        final Path err = scratch.resolve("err.txt");
+        final ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectOutput(out.toFile())
+                .redirectError(err.toFile());
+        builder.environment().put("STOWAGE_BUILD", "off");
+        builder.environment().putAll(environment);
+        final Process process = builder.start();
+        try {
+            assertThat(process.waitFor(60, TimeUnit.SECONDS)).as("ended").isTrue();
+            return new Ended(
+                    process.exitValue(),
+                    Files.readString(out, StandardCharsets.UTF_8),
+                    Files.readString(err, StandardCharsets.UTF_8));
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}

@@ -1,0 +1,235 @@
+package io.stowage.system.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.common.text.Json;
+import io.stowage.tools.Cli;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Headless Chromium with an empty profile, driven by WebDriver. */
+final class Browser implements AutoCloseable {
+    static final String ABSENT = "the console is not tried in a browser: chromium and chromedriver are not on the PATH";
+    static final String TAB = "\uE004";
+    static final String ENTER = "\uE007";
+    static final String ESCAPE = "\uE00C";
+
+    private static final Pattern STARTED = Pattern.compile("started successfully on port (\\d+)\\.");
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Process driver;
+    private String url = "";
+
+    /** Null where it is not installed, which it says. */
+    static @Nullable Browser start(final Path directory) throws IOException {
+        final Optional<Path> chromium = onPath("chromium");
+        final Optional<Path> driver = onPath("chromedriver");
+        if (chromium.isEmpty() || driver.isEmpty()) {
+            System.err.println("SKIPPED: " + ABSENT);
+            return null;
+        }
+        return new Browser(chromium.orElseThrow(), driver.orElseThrow(), directory);
+    }
+
+    private static Optional<Path> onPath(final String program) {
+        return Stream.of(Objects.toString(System.getenv("PATH"), "").split(File.pathSeparator, -1))
+                .map(folder -> Path.of(folder, program))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    private Browser(final Path chromium, final Path chromedriver, final Path directory) throws IOException {
+        final Path log = Files.createDirectories(directory).resolve("chromedriver.log");
+        driver = new ProcessBuilder(chromedriver.toString(), "--port=0")
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        final List<String> flags = new ArrayList<>(List.of(
+                "--headless",
+                "--disable-gpu",
+                "--disable-quic",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--hide-scrollbars",
+                "--disable-lcd-text",
+                "--user-data-dir=" + directory.resolve("profile")));
+        if (System.getProperty("user.name").equals("root")) {
+            flags.add("--no-sandbox");
+        }
+        try {
+            Stage.await(() -> STARTED.matcher(read(log)).find() || !driver.isAlive(), () -> read(log));
+            final Matcher started = STARTED.matcher(read(log));
+            assertThat(started.find()).as(read(log)).isTrue();
+            url = "http://127.0.0.1:" + started.group(1) + "/session";
+            final Object wishes = Map.of(
+                    "goog:chromeOptions", Map.of("binary", chromium.toString(), "args", flags),
+                    "goog:loggingPrefs", Map.of("browser", "SEVERE", "performance", "ALL"),
+                    "timeouts", Map.of("script", 120_000));
+            url += '/'
+                    + post("", Map.of("capabilities", Map.of("alwaysMatch", wishes)))
+                            .get("sessionId")
+                            .asString();
+        } catch (final RuntimeException | AssertionError e) {
+            end();
+            throw e;
+        }
+    }
+
+    private static String read(final Path file) {
+        try {
+            return Files.readString(file);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Loads it anew, also where it is shown already. */
+    void open(final String address) {
+        post("/url", Map.of("url", "about:blank"));
+        post("/url", Map.of("url", address));
+    }
+
+    void screen(final int width, final int height, final boolean isDark) {
+        devTools(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+        devTools(
+                "Emulation.setEmulatedMedia",
+                Map.of(
+                        "features",
+                        List.of(Map.of("name", "prefers-color-scheme", "value", isDark ? "dark" : "light"))));
+    }
+
+    /** The body of a function; a promise that it returns is waited for. */
+    JsonNode run(final String script, final Object... arguments) {
+        return post("/execute/sync", Map.of("script", script, "args", List.of(arguments)));
+    }
+
+    /** As a person sees it; empty where there is no such element. */
+    String text(final String selector) {
+        return run("return document.querySelector(arguments[0])?.innerText ?? ''", selector)
+                .asString()
+                .replace('\u00a0', ' ');
+    }
+
+    void awaitText(final String selector, final String part) {
+        Stage.await(() -> text(selector).contains(part), () -> selector + " lacks '" + part + "' in: " + text("body"));
+    }
+
+    /** With the mouse, in its middle. */
+    void click(final String selector) {
+        final JsonNode found = post("/element", Map.of("using", "css selector", "value", selector));
+        post("/element/" + found.values().iterator().next().asString() + "/click", Map.of());
+    }
+
+    /** One key after the other, to whatever has the focus. */
+    void press(final String keys) {
+        final List<Object> steps = keys.chars()
+                .mapToObj(Character::toString)
+                .<Object>flatMap(key ->
+                        Stream.of(Map.of("type", "keyDown", "value", key), Map.of("type", "keyUp", "value", key)))
+                .toList();
+        post("/actions", Map.of("actions", List.of(Map.of("type", "key", "id", "keyboard", "actions", steps))));
+    }
+
+    /** What axe-core finds wrong with the page as it stands. */
+    List<String> violations() {
+        if (!run("return 'axe' in window").asBoolean()) {
+            run(axeScript());
+        }
+        return run("""
+                return axe.run({preload: false, resultTypes: ['violations']})
+                    .then(found => found.violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html} ${node.failureSummary}`)))""").valueStream().map(JsonNode::asString).toList();
+    }
+
+    /** Addresses that pages have asked for since the last call. */
+    List<String> requests() {
+        return log("performance")
+                .map(entry -> Cli.parse(entry).get("message"))
+                .filter(event -> event.get("method").asString().equals("Network.requestWillBeSent"))
+                .filter(event -> event.at("/params/documentURL").asString().startsWith("http"))
+                .map(event -> event.at("/params/request/url").asString())
+                .toList();
+    }
+
+    /** What pages have logged since the last call: errors of scripts, and what the content policy has refused. */
+    List<String> complaints() {
+        return log("browser").toList();
+    }
+
+    private Stream<String> log(final String type) {
+        return post("/se/log", Map.of("type", type))
+                .valueStream()
+                .map(entry -> entry.get("message").asString());
+    }
+
+    /** As PNG, of what the screen shows. */
+    byte[] picture() {
+        return Base64.getDecoder()
+                .decode(devTools("Page.captureScreenshot", Map.of()).get("data").asString());
+    }
+
+    JsonNode devTools(final String method, final Map<String, Object> parameters) {
+        return post("/goog/cdp/execute", Map.of("cmd", method, "params", parameters));
+    }
+
+    private JsonNode post(final String path, final Object body) {
+        return send(HttpRequest.newBuilder(URI.create(url + path))
+                .POST(HttpRequest.BodyPublishers.ofString(Json.line(body))));
+    }
+
+    private JsonNode send(final HttpRequest.Builder request) {
+        final HttpResponse<String> answer = http.sendAsync(
+                        request.timeout(Duration.ofMinutes(3)).build(), HttpResponse.BodyHandlers.ofString())
+                .join();
+        assertThat(answer.statusCode()).as(answer::body).isEqualTo(200);
+        return Cli.parse(answer.body()).get("value");
+    }
+
+    @Override
+    public void close() {
+        try {
+            send(HttpRequest.newBuilder(URI.create(url)).DELETE());
+        } finally {
+            end();
+        }
+    }
+
+    private void end() {
+        driver.descendants().forEach(ProcessHandle::destroyForcibly);
+        driver.destroyForcibly().onExit().join();
+        http.close();
+    }
+
+    private static String axeScript() {
+        try (InputStream script = Objects.requireNonNull(Browser.class.getResourceAsStream("/axe.min.js"))) {
+            return new String(script.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

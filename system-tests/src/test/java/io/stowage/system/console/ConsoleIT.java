@@ -1,0 +1,443 @@
+package io.stowage.system.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.stowage.tools.Cli;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The console of one server, by HTTP and in one browser. Five racks have two nodes of two chunks each. The last rack has lost its disks, a node
+ * is in maintenance, and a request was refused. That rack and that node have names which HTML and a shell would read.
+ */
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@SuppressWarnings("NullAway.Init")
+@Tag("slow")
+class ConsoleIT {
+    private static final String RACK = "<img src=x onerror=alert(1)>&amp;\"";
+    private static final String NODE = "<b>n'; touch x; '</b>";
+    private static final String OWN_PAGE = "X-Stowage-Console: 1";
+
+    private Stage stage;
+    private @Nullable Browser browser;
+
+    @BeforeAll
+    void start(@TempDir final Path directory) throws IOException {
+        stage = new Stage(directory.resolve("a server"), 64);
+        stage.set("CHUNK_SESSION_TIMEOUT_MS", 3_600_000);
+        stage.set("EM_SESSION_TIMEOUT_MS", 3_600_000);
+        for (int n = 1; n <= 10; n++) {
+            stage.addNode(n == 3 ? NODE : "n" + n, "z", n > 8 ? RACK : "r" + (n + 1) / 2, 2, 1_000 * Stage.GIB);
+        }
+        stage.tell("connectEm", "em", 7, "incarnation", 1);
+        stage.tell(
+                "reportSpace",
+                "em",
+                7,
+                "version",
+                1,
+                "rows",
+                IntStream.rangeClosed(1, 20).mapToObj(chunk -> row(chunk, 300)).toList());
+        IntStream.range(0, 4)
+                .forEach(i -> stage.tell(
+                        "diskGone", "incarnation", 1, "ip", Stage.ip(9 + i / 2), "port", Stage.FIRST_PORT + i % 2));
+        stage.tell("maintenance", "node", 3, "on", true);
+        stage.ask(
+                "reserveForAllocation",
+                "em",
+                7,
+                "version",
+                2,
+                "items",
+                List.of(Map.of("tier", "CAPACITY", "provision", "THICK", "replicas", 8, "extents", 1)));
+        browser = Browser.start(directory.resolve("browser"));
+    }
+
+    /** Of a report: thick segments of 1 GiB. */
+    static Map<String, Object> row(final int chunk, final int segments) {
+        return Map.of(
+                "chunk",
+                chunk,
+                "tier",
+                "CAPACITY",
+                "provision",
+                "THICK",
+                "priority",
+                "NORMAL",
+                "segments",
+                segments,
+                "bytes",
+                segments * Stage.GIB);
+    }
+
+    @AfterAll
+    void stop() {
+        CloseHelper.closeAll(browser, stage);
+    }
+
+    @Test
+    void shouldHaveTheVerdictInTheFirstHtmlWithNamesAsText() {
+        assertThat(get("/", "Host: localhost", "Accept: text/html"))
+                .contains(
+                        "Content-Security-Policy: default-src 'none'; script-src 'self';",
+                        "X-Content-Type-Options: nosniff")
+                .contains(
+                        "<h1 id=\"verdict\">2 problems need attention</h1>",
+                        "4 chunks lost: 1,200 segments not rebuilt yet",
+                        "has fewer copies")
+                .contains("<code>stowage recover status</code>", "<code>stowage node maintenance 3 off</code>")
+                .contains("rack &lt;img src=x onerror=alert(1)&gt;&amp;amp;\": all 4 chunks")
+                .doesNotContain("<img", "<b>");
+    }
+
+    @Test
+    void shouldGiveTheJsonOfTheCommands() {
+        assertThat(json("/console/health.json"))
+                .isEqualTo(stage.run("health", "--json").json());
+        final JsonNode status = stage.run("status", "--json").json();
+        final JsonNode served = json("/console/status.json");
+        assertThat(served.propertyNames()).containsExactlyElementsOf(status.propertyNames());
+        assertThat(List.of("headroom", "capacityFill", "findings", "lost"))
+                .allSatisfy(field -> assertThat(served.get(field)).isEqualTo(status.get(field)));
+        assertThat(json("/console/question?ask=plan&add=1+disk+to+each+node&drain=n1")
+                        .get("whatIf"))
+                .isEqualTo(stage.run("plan", "--add", "1 disk to each node", "--drain", "n1", "--json")
+                        .json()
+                        .get("whatIf"));
+    }
+
+    @Test
+    void shouldExplainARefusalAsTheCommandDoesAndChangeNothing() {
+        final JsonNode chunks = stage.run("chunk", "list", "--json").json();
+        final JsonNode found = json("/console/question?ask=refusals").get("refusals");
+        assertThat(found).hasSize(1);
+        final String position = found.at("/0/position").asString();
+
+        final JsonNode item =
+                json("/console/question?ask=explain&position=" + position).at("/items/0");
+        assertThat(json("/console/question?ask=plan&lose=n1&drain=n2")
+                        .at("/whatIf/verdict")
+                        .asString())
+                .contains("to move");
+
+        final JsonNode told =
+                stage.run("explain", "--position", position, "--json").json().at("/items/0");
+        assertThat(item.get("waysOut")).isNotEmpty().isEqualTo(told.get("waysOut"));
+        assertThat(item.get("missing")).isNotEmpty().isEqualTo(told.get("missing"));
+        assertThat(stage.run("chunk", "list", "--json").json()).isEqualTo(chunks);
+
+        stage.run("snapshot").text();
+        assertThat(json("/console/question?ask=refusals").get("refusals"))
+                .as("from before the snapshot")
+                .isEqualTo(found);
+    }
+
+    @Test
+    void shouldAnswerOnlyToItsOwnNamesAndTheSupervisorToAny() {
+        assertThat(List.of(
+                        "localhost:1",
+                        "127.0.0.1",
+                        "[::1]:5707",
+                        "10.0.0.7:80",
+                        "Storage.Example.org:443",
+                        "storage.example.org."))
+                .allSatisfy(host -> assertThat(get("/console/health.json", "Host: " + host))
+                        .as(host)
+                        .startsWith("HTTP/1.1 200"));
+        assertThat(List.of(
+                        "other.example.org", "localhost.example.org", "127.0.0.1.example.org", "localhost,other", ""))
+                .allSatisfy(host -> assertThat(Stream.of(
+                                "/", "/console/overview.json", "/console/main.js", "/console/question?ask=refusals"))
+                        .allSatisfy(path -> assertThat(get(path, "Host: " + host, "Accept: text/html", OWN_PAGE))
+                                .startsWith("HTTP/1.1 403")
+                                .contains("admin.host-names")));
+        assertThat(List.of(
+                        "/metrics?name%5B%5D=stowage_ready", "/metrics/chunks", "/livez", "/readyz", "/version", "/"))
+                .allSatisfy(path -> assertThat(get(path, "Host: other.example.org"))
+                        .as(path)
+                        .startsWith("HTTP/1.1 200"));
+        assertThat(get("/", "Host: localhost")).contains("text/plain", "/metrics\n", "Vary: Accept\r\n");
+        assertThat(get("/", "Host: localhost", "Accept: text/html")).contains("Vary: Accept\r\n");
+        assertThat(get("http://other.example.org/console/health.json", "Host: localhost"))
+                .startsWith("HTTP/1.1 403");
+    }
+
+    @Test
+    void shouldTakeQuestionsOnlyFromItsOwnPageAndNoNameOfAFile() {
+        assertThat(get("/console/question?ask=plan", "Host: localhost")).startsWith("HTTP/1.1 403");
+        assertThat(get("/console/question?ask=plan", "Host: localhost", OWN_PAGE, "Sec-Fetch-Site: same-site"))
+                .startsWith("HTTP/1.1 403")
+                .doesNotContainIgnoringCase("Access-Control");
+        assertThat(List.of(
+                        "ask=",
+                        "ask=plan&add=nonsense",
+                        "ask=plan&grow=-1",
+                        "ask=plan&add=99999+disks+to+each+node",
+                        "ask=plan&lose=" + "n".repeat(201),
+                        "ask=plan&add=@stowage.conf",
+                        "ask=explain&position=1",
+                        "ask=explain&position=../journal"))
+                .allSatisfy(query -> assertThat(get("/console/question?" + query, "Host: localhost", OWN_PAGE))
+                        .as(query)
+                        .startsWith("HTTP/1.1 400")
+                        .contains("{\"error\":"));
+        assertThat(List.of(
+                        "/console",
+                        "/console/Console.class",
+                        "/console/../version.properties",
+                        "/console/%2e%2e/version.properties"))
+                .allSatisfy(path ->
+                        assertThat(get(path, "Host: localhost")).as(path).startsWith("HTTP/1.1 404"));
+    }
+
+    @Test
+    void shouldShowTheSameVerdictWithoutScripts() {
+        final Browser page = page(1_280, false);
+        final String live = page.text(".verdict");
+        page.devTools("Emulation.setScriptExecutionDisabled", Map.of("value", true));
+        try {
+            page.open(stage.url());
+            assertThat(page.text(".map")).isEmpty();
+            assertThat(page.text(".verdict"))
+                    .contains("2 problems need attention", "SEGMENT_MISSING")
+                    .isEqualToIgnoringWhitespace(live);
+        } finally {
+            page.devTools("Emulation.setScriptExecutionDisabled", Map.of("value", false));
+        }
+    }
+
+    @Test
+    void shouldLeadTheKeyboardEverywhereAndKeepNamesText() {
+        final Browser page = page(1_280, false);
+        page.devTools(
+                "Browser.grantPermissions",
+                Map.of("permissions", List.of("clipboardReadWrite", "clipboardSanitizedWrite")));
+        assertThat(page.text(".tiles"))
+                .contains(
+                        "To rebuild: 1,200 segments",
+                        "not known until an extent manager starts rebuilding",
+                        "TiB usable",
+                        "at 3 replicas",
+                        "Not known: no current report from extent manager 7");
+
+        choose(page, "Copy: stowage recover status");
+        page.awaitText("#said", "Copied");
+        assertThat(page.run("return navigator.clipboard.readText()").asString()).isEqualTo("stowage recover status");
+
+        choose(page, "rack r2");
+        page.awaitText("dialog h2", "Rack r2");
+        choose(page, "node " + NODE);
+        page.awaitText("dialog h2", "Node " + NODE);
+        assertThat(page.violations()).isEmpty();
+        choose(page, "chunk 5");
+        page.awaitText("dialog", "stowage chunk show 5");
+        page.press(Browser.ESCAPE);
+        assertThat(focus(page)).startsWith("rack r2");
+
+        choose(page, "rack " + RACK);
+        page.awaitText("dialog", "4 lost");
+        page.press(Browser.ESCAPE);
+        choose(page, "e.g. rack, or a name");
+        page.awaitText("#outcome", "--balance");
+        page.press(NODE + Browser.ENTER);
+        page.awaitText("#outcome", "stowage plan --lose '<b>n'\\''; touch x; '\\''</b>'");
+        choose(page, "Look for refusals");
+        page.awaitText("#refusals", "Asking for 7 replicas");
+
+        assertThat(page.text("footer")).containsPattern("STOWAGE_DIR='/.*/a server'");
+        assertThat(page.run("return document.querySelectorAll('img, b').length").intValue())
+                .isZero();
+        assertThat(page.violations()).isEmpty();
+        assertThat(page.complaints()).isEmpty();
+        assertThat(page.requests())
+                .contains(stage.url() + "console/lit-html.js")
+                .allMatch(url -> url.startsWith(stage.url()) || url.startsWith("data:"));
+    }
+
+    @Test
+    void shouldFitAPhoneInTheDarkAndOpenWhatIsClickedOrSought() {
+        final Browser page = page(360, true);
+        assertThat(page.run("return getComputedStyle(document.body).backgroundColor")
+                        .asString())
+                .isEqualTo("rgb(15, 18, 22)");
+        assertThat(page.run("return document.documentElement.scrollWidth").intValue())
+                .isEqualTo(360);
+        assertThat(page.violations()).isEmpty();
+
+        final String colour = """
+                const canvas = document.querySelector(arguments[0]);
+                return canvas.getContext('2d').getImageData(canvas.cells[0].x + 8, 15, 1, 1).data.join()""";
+        final String full = page.run(colour, "[href$=r1] canvas").asString();
+        page.click(".choices [aria-pressed=false]");
+        assertThat(page.run(colour, "[href$=r1] canvas").asString())
+                .isEqualTo("43,51,63,255")
+                .isNotEqualTo(full);
+        assertThat(page.run(colour, ".rack.lost canvas").asString()).isEqualTo("255,117,107,255");
+
+        page.click("[href$=r1] canvas");
+        page.awaitText("dialog h2", "Chunk ");
+        page.click("dialog .head button");
+        page.click("input[type=search]");
+        page.press("n10");
+        page.click("#found a");
+        page.awaitText("dialog h2", "Node n10");
+        page.click("dialog .actions button:last-child");
+        page.awaitText("#outcome", "--lose 'node n10'");
+    }
+
+    @Test
+    void shouldNotBreakWordsInTheNarrowRackCardsOfALargeCluster() {
+        final String linesOfWord = """
+                document.getElementById('zones').classList.add('dense');
+                document.querySelectorAll('canvas').forEach(canvas => canvas.style.width = '5px');
+                const card = document.querySelector('.rack.planned');
+                const text = [...card.querySelector('.trouble').childNodes].find(node => node.data.includes('maintenance'));
+                const word = new Range();
+                word.setStart(text, text.data.indexOf('maintenance'));
+                word.setEnd(text, text.length);
+                return [word.getClientRects().length, word.getBoundingClientRect().right <= card.getBoundingClientRect().right].join()""";
+
+        assertThat(page(1_280, false).run(linesOfWord).asString())
+                .as("lines, inside the card")
+                .isEqualTo("1,true");
+    }
+
+    @Test
+    void shouldShowTiersAndLocality(@TempDir final Path directory) {
+        final Browser page = page(1_280, false);
+        assertThat(page.text(".tiles")).doesNotContain("Tiers", "local replica");
+        try (Stage tiered = new Stage(directory, 8)) {
+            tiered.set("CHUNK_SESSION_TIMEOUT_MS", 3_600_000);
+            tiered.set("EM_SESSION_TIMEOUT_MS", 3_600_000);
+            tiered.addNode("n1", "z", "r1", 1, 1_000 * Stage.GIB);
+            tiered.tell(
+                    "keepAlive",
+                    "chunk",
+                    1,
+                    "fence",
+                    "last",
+                    "tiers",
+                    Map.of(
+                            "CAPACITY",
+                            Map.of("total", 1_000 * Stage.GIB),
+                            "PERFORMANCE",
+                            Map.of("total", 100 * Stage.GIB, "thinUsed", Map.of("NORMAL", 65 * Stage.GIB))));
+            tiered.tell("connectEm", "em", 7, "incarnation", 1);
+            final Map<String, Object> row =
+                    new HashMap<>(Map.of("tier", "PERFORMANCE", "local", 3, "remote", 1, "sinkBytes", 2 * Stage.GIB));
+            Stream.of("chunks", "nodes", "bricks", "racks", "zones").forEach(level -> row.put(level, Map.of("two", 4)));
+            tiered.tell(
+                    "reportSpread",
+                    "em",
+                    7,
+                    "safetyVersion",
+                    tiered.tell("chunks").get("safetyVersion").longValue(),
+                    "rows",
+                    List.of(row));
+
+            page.open(tiered.url());
+
+            page.awaitText(".tiles", "Sink mode NORMAL, elevation allowed");
+            assertThat(page.text(".tiles").replace('\u00a0', ' '))
+                    .contains("65.0 % allocated", "2 GiB waiting to sink", "75.0 % of 4 attached extents");
+            assertThat(page.violations()).isEmpty();
+        }
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void shouldFollowTheClusterAndSayWhenTheServerDoesNotAnswer() {
+        final Browser page = page(1_280, false);
+
+        stage.tell("removeChunk", "chunk", 1);
+        page.awaitText(".tiles", "1 chunk on n1");
+        stage.set("EM_SESSION_TIMEOUT_MS", 1_000);
+        page.awaitText(".tiles", "The data of an unresponsive extent manager is not rebuilt");
+        assertThat(page.text(".finding:has(.grave)")).contains("EM_SILENT", "SEGMENT_MISSING", "REMOVAL_STUCK");
+        assertThat(page.text(".grave")).contains("stowage em remove 7", "gives up data");
+        assertThat(page.run("return document.querySelectorAll('.grave button').length")
+                        .asInt())
+                .isZero();
+        assertThat(page.violations()).isEmpty();
+        stage.close();
+
+        page.awaitText("h1", "No answer from the server");
+        assertThat(page.text("main"))
+                .containsPattern("The figures below are \\d.* old")
+                .contains("Last status", "4 lost");
+        assertThat(page.run("return document.title").asString()).startsWith("No answer");
+    }
+
+    private Browser page(final int width, final boolean isDark) {
+        final Browser page = browser;
+        assumeTrue(page != null, Browser.ABSENT);
+        Objects.requireNonNull(page).screen(width, 800, isDark);
+        // The tests share the browser, and the page of another server may still be polling.
+        page.open("about:blank");
+        page.requests();
+        page.complaints();
+        page.open(stage.url());
+        page.awaitText(".map", "4 lost");
+        return page;
+    }
+
+    /** Tabs on to what a screen reader calls so, and presses Enter. */
+    private static void choose(final Browser page, final String name) {
+        for (int tabs = 0; !focus(page).startsWith(name); tabs++) {
+            assertThat(tabs).as("tabs to %s", name).isLessThan(60);
+            page.press(Browser.TAB);
+        }
+        page.press(Browser.ENTER);
+    }
+
+    private static String focus(final Browser page) {
+        return page.run(
+                        "const at = document.activeElement; return at.ariaLabel ?? at.placeholder ?? at.textContent.trim()")
+                .asString();
+    }
+
+    private JsonNode json(final String path) {
+        final String answer = get(path, "Host: localhost", OWN_PAGE);
+        assertThat(answer).startsWith("HTTP/1.1 200");
+        return Cli.parse(answer.substring(answer.indexOf("\r\n\r\n")));
+    }
+
+    /** Head and body. The JDK's client lets nobody choose the host. */
+    private String get(final String path, final String... headers) {
+        final URI server = URI.create(stage.url());
+        try (Socket socket = new Socket(server.getHost(), server.getPort())) {
+            socket.getOutputStream()
+                    .write(("GET " + path + " HTTP/1.1\r\n" + String.join("\r\n", headers) + "\r\n\r\n")
+                            .getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,255 @@
+package io.stowage.system.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Stages clusters on real servers, and saves what the console shows in {@code target/console}. With {@code WRITE_REFERENCE=1} the manual's pictures
+ * go to the manual.
+ */
+@Tag("long")
+@Timeout(900)
+class ConsolePicturesIT {
+    private static final Path SAVED = Path.of("target", "console");
+    private static final Path MANUAL =
+            System.getenv("WRITE_REFERENCE") == null ? SAVED : Path.of("..", "docs", "pictures");
+    private static final int WIDE = 1_280;
+    private static final int PHONE = 390;
+    private static final int RACKS = 6;
+    private static final int NODES_PER_RACK = 5;
+    private static final int CHUNKS_PER_NODE = 4;
+    private static final long CHUNK_BYTES = 4_096 * Stage.GIB;
+
+    @TempDir
+    private Path directory;
+
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private @Nullable Browser browser;
+
+    @BeforeEach
+    void start() throws IOException {
+        browser = Browser.start(directory.resolve("browser"));
+        assumeTrue(browser != null, Browser.ABSENT);
+        opened.add(browser());
+    }
+
+    @AfterEach
+    void stop() {
+        CloseHelper.closeAll(opened.reversed());
+    }
+
+    @Test
+    void shouldPictureForTheManual() throws IOException {
+        final Stage stage = site();
+        work(stage, 55);
+        browser().awaitText("h1", "Healthy");
+        browser().awaitText(".tiles", "Nothing");
+        browser().awaitText(".tiles", "Any 2 nodes or");
+        browser()
+                .run(
+                        "document.querySelector('[name=add]').value = 'rack of 5 nodes'; document.querySelector('[name=grow]').value = '200 GiB a day'");
+        browser().click("#plan [type=submit]");
+        browser().awaitText("#outcome", "full in");
+        Pictures.save(browser(), WIDE, false, ".questions .card", MANUAL.resolve("console-healthy.png"));
+
+        IntStream.rangeClosed(45, 52).forEach(chunk -> stage.tell("removeChunk", "chunk", chunk));
+        browser().awaitText("h1", "Planned work");
+        browser().awaitText(".tile:last-child .big", "left");
+        Pictures.save(browser(), WIDE, true, ".map", MANUAL.resolve("console-drain.png"));
+
+        loseRack();
+        Pictures.save(browser(), WIDE, false, ".map", MANUAL.resolve("console-rebuild.png"));
+    }
+
+    /** The names of the files do not tell what is wrong: that is for the page to do. */
+    @Test
+    void shouldPictureTroubledClusters() throws IOException {
+        loseRack();
+        saveTroubled("a");
+
+        final Stage full = site();
+        work(full, 91);
+        browser().awaitText(".verdict", "POOL_FULL");
+        full.tell("connectEm", "em", 8, "incarnation", 1);
+        full.ask(
+                "reserveForAllocation",
+                "em",
+                8,
+                "version",
+                1,
+                "items",
+                List.of(Map.of("tier", "CAPACITY", "provision", "THICK", "replicas", 3, "extents", 400)));
+        browser().click("#search");
+        browser().awaitText("#refusals", "Reason");
+        saveTroubled("b");
+
+        final Stage stuck = site();
+        final Workload stopped = work(stuck, 40);
+        Stage.await(
+                () -> stuck.run("em", "list", "--json")
+                                .json()
+                                .at("/0/pendingBytes")
+                                .longValue()
+                        == 0,
+                () -> "not all is reported");
+        stopped.stopExtentManager();
+        IntStream.rangeClosed(69, 72).forEach(chunk -> stuck.tell("removeChunk", "chunk", chunk));
+        browser().awaitText(".verdict", "EM_SILENT");
+        browser().awaitText(".verdict", "REMOVAL_STUCK");
+        saveTroubled("c");
+
+        final Stage broken = site();
+        work(broken, 50);
+        broken.silence(27);
+        broken.tell(
+                "diskGone",
+                "incarnation",
+                1,
+                "ip",
+                Stage.ip(7),
+                "port",
+                Stage.FIRST_PORT + 2,
+                "text",
+                "/srv/disk3 is not mounted");
+        IntStream.rangeClosed(101, 104).forEach(broken::silence);
+        browser().awaitText(".map", "4 unresponsive");
+        browser().awaitText(".verdict", "DISK_GONE");
+        saveTroubled("d");
+        browser().click(".rack.lost .name");
+        Pictures.save(browser(), WIDE, false, ".tiles", SAVED.resolve("cluster-d-rack.png"));
+
+        browser().press(Browser.ESCAPE);
+        endSite();
+        browser().awaitText("h1", "No answer");
+        saveTroubled("e");
+    }
+
+    @Test
+    void shouldPrintHowFastItIsWithTenThousandChunks() throws IOException {
+        final Stage stage = keep(new Stage(directory.resolve("large"), 16_384));
+        stage.set("CHUNK_SESSION_TIMEOUT_MS", 3_600_000);
+        stage.set("EM_SESSION_TIMEOUT_MS", 3_600_000);
+        IntStream.range(0, 1_000)
+                .forEach(n ->
+                        stage.addNode("host-" + (n + 1), "z" + (n / 250 + 1), "r" + (n / 10 + 1), 10, CHUNK_BYTES));
+        stage.tell("connectEm", "em", 7, "incarnation", 1);
+        final List<Map<String, Object>> rows = IntStream.rangeClosed(1, 10_000)
+                .mapToObj(chunk -> ConsoleIT.row(chunk, chunk > 9_900 ? 200 : 2_400 + chunk * 7_919 % 400))
+                .toList();
+        stage.tell("reportSpace", "em", 7, "version", 1, "rows", rows);
+        IntStream.range(0, 100)
+                .forEach(i -> stage.tell(
+                        "diskGone", "incarnation", 1, "ip", Stage.ip(411 + i / 10), "port", Stage.FIRST_PORT + i % 10));
+        browser().screen(WIDE, 900, false);
+
+        final String frames = """
+                const gaps = [];
+                let last;
+                return new Promise(done => requestAnimationFrame(function frame(now) {
+                    gaps.push(now - (last ?? now));
+                    last = now;
+                    scrollTo(0, 400 + 4 * (gaps.length % 200));
+                    gaps.length < 900 ? requestAnimationFrame(frame) : done(gaps.sort((a, b) => a - b));
+                })).then(() => `median ${gaps[450].toFixed(1)} ms, 99 % ${gaps[891].toFixed(1)} ms, longest ${gaps[899].toFixed(1)} ms`)""";
+        System.out.println("load of the machine: "
+                + ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+        browser().open(stage.url() + "livez");
+        System.out.println("frames of an empty page: " + browser().run(frames).asString());
+        for (int visit = 1; visit <= 5; visit++) {
+            browser().open(stage.url());
+            browser().awaitText(".map", "100 lost");
+            System.out.println("visit " + visit + ": " + browser().run("""
+                    return `verdict painted after ${Math.round(performance.getEntriesByName('first-contentful-paint')[0].startTime)} ms, `
+                        + `first byte after ${Math.round(performance.getEntriesByType('navigation')[0].responseStart)} ms`""").asString());
+            // No visit is to find the look of the one before.
+            browser().open("about:blank");
+            browser().run("return new Promise(later => setTimeout(later, 12000))");
+        }
+        browser().open(stage.url());
+        browser().awaitText(".map", "100 lost");
+        System.out.println("frames while the map is scrolled and updated: "
+                + browser().run(frames).asString());
+
+        assertThat(browser()
+                        .run("return [...document.querySelectorAll('canvas')].flatMap(canvas => canvas.cells).length")
+                        .intValue())
+                .isEqualTo(10_000);
+        Pictures.save(browser(), WIDE, false, ".map", SAVED.resolve("large.png"));
+
+        final long askedNs = System.nanoTime();
+        browser().click("#plan .quiet:nth-of-type(3)");
+        browser().awaitText("#outcome", "to move");
+        System.out.println("a what-if: " + (System.nanoTime() - askedNs) / 1_000_000 + " ms");
+    }
+
+    private void loseRack() {
+        final Stage stage = site();
+        work(stage, 55);
+        IntStream.rangeClosed(61, 80).forEach(stage::silence);
+        browser().awaitText(".map", "20 unresponsive");
+        IntStream.rangeClosed(61, 80).forEach(chunk -> stage.tell("declareLost", "chunk", chunk));
+        browser().awaitText(".tile:last-child .big", "left");
+    }
+
+    private void saveTroubled(final String name) throws IOException {
+        assertThat(browser().violations()).isEmpty();
+        Pictures.save(browser(), PHONE, true, "footer", SAVED.resolve("cluster-" + name + "-phone.png"));
+        Pictures.save(browser(), WIDE, false, "footer", SAVED.resolve("cluster-" + name + ".png"));
+    }
+
+    private void endSite() {
+        while (opened.size() > 1) {
+            CloseHelper.close(opened.removeLast());
+        }
+    }
+
+    /** Ends the one before. */
+    private Stage site() {
+        endSite();
+        final Stage stage = keep(new Stage(directory.resolve("site-" + System.nanoTime()), 1_024));
+        stage.set("EXTENT_BYTES", Workload.EXTENT_BYTES);
+        stage.set("REPOSITION_LIMIT_PER_CHUNK", 2);
+        stage.set("EM_SESSION_TIMEOUT_MS", 10_000);
+        for (int n = 0; n < RACKS * NODES_PER_RACK; n++) {
+            stage.addNode(
+                    "host-%02d".formatted(n + 1), "main", "r" + (n / NODES_PER_RACK + 1), CHUNKS_PER_NODE, CHUNK_BYTES);
+        }
+        return stage;
+    }
+
+    /** Fills it, and opens its page. */
+    private Workload work(final Stage stage, final int percent) {
+        final Workload workload = keep(new Workload(stage));
+        workload.allocate(
+                (int) (RACKS * NODES_PER_RACK * CHUNKS_PER_NODE * CHUNK_BYTES / Workload.EXTENT_BYTES * percent / 300));
+        browser().screen(WIDE, 900, false);
+        browser().open(stage.url());
+        return workload;
+    }
+
+    private <T extends AutoCloseable> T keep(final T resource) {
+        opened.add(resource);
+        return resource;
+    }
+
+    private Browser browser() {
+        return Objects.requireNonNull(browser);
+    }
+}

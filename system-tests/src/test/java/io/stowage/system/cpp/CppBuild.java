@@ -1,0 +1,72 @@
+package io.stowage.system.cpp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Builds the C++ libraries with CMake, and the example of an extent manager against an installed copy. Skips the tests where a tool is missing. */
+record CppBuild(Path folder) {
+    private static final Path SOURCES = Path.of("..", "cpp").toAbsolutePath();
+
+    /** {@code CXXFLAGS} count, as for sanitizers. */
+    CppBuild make(final String... targets) throws IOException, InterruptedException {
+        assumeTrue(
+                has("cmake") && has("make") && has("c++"),
+                "cmake, make or c++ is not on the PATH: the C++ client was not tested");
+        // Each library is one translation unit, so that the large headers are read once.
+        final String said = run(
+                "cmake",
+                "-S" + SOURCES,
+                "-B" + folder.resolve("build"),
+                "-DCMAKE_UNITY_BUILD=ON",
+                "-DCMAKE_UNITY_BUILD_BATCH_SIZE=0",
+                "-DCMAKE_DISABLE_FIND_PACKAGE_GTest=ON");
+        assumeTrue(
+                !said.contains("No OpenSSL") || !List.of(targets).contains("puppet"),
+                "there are no headers of OpenSSL: the extent manager in C++ was not tested");
+        assertThat(run(Stream.concat(Stream.of("cmake", "--build", "build", "--target"), Stream.of(targets))
+                        .toArray(String[]::new)))
+                .doesNotContain("warning:");
+        return this;
+    }
+
+    Path program(final String name) {
+        return folder.resolve("build").resolve(name);
+    }
+
+    Path volumeService() throws IOException, InterruptedException {
+        final Path program = folder.resolve("example").resolve("volumes");
+        if (!Files.exists(program)) {
+            final Path installed = folder.resolve("installed");
+            run("cmake", "--install", "build", "--prefix", installed.toString());
+            run("cmake", "-S" + SOURCES.resolve("examples/volumes"), "-Bexample", "-DCMAKE_PREFIX_PATH=" + installed);
+            run("cmake", "--build", "example");
+        }
+        return program;
+    }
+
+    /** Runs a command that must succeed. */
+    String run(final String... command) throws IOException, InterruptedException {
+        final Path output = folder.resolve("output");
+        final int status = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start()
+                .waitFor();
+        final String said = Files.readString(output);
+        assertThat(status).as(said).isZero();
+        return said;
+    }
+
+    private static boolean has(final String program) {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .anyMatch(each -> Files.isExecutable(Path.of(each, program)));
+    }
+}

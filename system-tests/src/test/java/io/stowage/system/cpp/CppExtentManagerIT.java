@@ -1,0 +1,475 @@
+package io.stowage.system.cpp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.ChunkClient;
+import io.stowage.client.SessionContext;
+import io.stowage.client.chunk.ChunkRegistration;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.Tier;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.faults.Authority;
+import io.stowage.faults.FreePorts;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.system.sdk.ExtentManagerTrial;
+import io.stowage.tools.Cli;
+import io.stowage.tools.Relay;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** The extent manager in C++: beside that of the Java SDK, and as the example's volume service at a server and a cluster of this build. */
+@Timeout(900)
+@Tag("slow")
+class CppExtentManagerIT {
+    private static final int MEMBERS = 3;
+    private static final int PORTS_APART = 10;
+    private static final int DATAGRAM_PORT = 5;
+    private static final int TLS_PORT = 6;
+    private static final int CHUNKS = 5;
+    private static final int REPLICAS = 3;
+    private static final long LIMIT_SECONDS = 180;
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** The programs are built once for all tests. */
+    private static CppBuild build = new CppBuild(Path.of(""));
+
+    @TempDir
+    private Path scratch = Path.of("");
+
+    private final List<AutoCloseable> started = new ArrayList<>();
+
+    @BeforeAll
+    static void make(@TempDir final Path folder) throws Exception {
+        build = new CppBuild(folder).make("puppet", "extent_manager_test");
+    }
+
+    @AfterEach
+    void endAll() {
+        CloseHelper.closeAll(started.reversed());
+    }
+
+    @Test
+    void shouldPassItsOwnTestsOfTlsAndBadInput() throws Exception {
+        assertThat(build.run(build.program("extent_manager_test").toString())).contains("ExtentManagerClient.");
+    }
+
+    @Test
+    @Tag("sized")
+    void shouldSendAndTellTheSameAsTheJavaSdkInTheSameHistories() throws IOException {
+        final Set<String> wanted = Set.of(
+                "reserved",
+                "refused",
+                "unknown",
+                "givenBack",
+                "reported",
+                "reportRefused",
+                "copy",
+                "unrecoverable",
+                "stopCopy",
+                "movable",
+                "moveRefused",
+                "slots",
+                "stopCommands",
+                "balanceCopy",
+                "spreadCopy",
+                "localityCopy",
+                "stopYES",
+                "stopNO",
+                "located",
+                "poolModes",
+                "noDestination",
+                "capabilities",
+                "chunkCapabilities");
+        final Set<String> seen = new TreeSet<>();
+        final int least = Boolean.getBoolean("tests.long") ? 200 : 6;
+        // Which history has a rare event changes with the engine's rules.
+        for (long seed = 1; seed <= least || (seed <= 60 && !seen.containsAll(wanted)); seed++) {
+            // given
+            final int level = seed % 6 == 0 ? 1 + (int) (seed / 6 + 1) % 2 : RulesLevel.NEWEST;
+            try (History ofJava = new History(seed, level);
+                    History ofCpp = new History(seed, level);
+                    CppPuppet cpp = new CppPuppet(build.program("puppet"), ofCpp)) {
+                // when
+                final List<String> expected = ofJava.run(new JavaPuppet(ofJava), 600);
+                final List<String> found = ofCpp.run(cpp, 600);
+
+                // then: every frame, report and callback, and the engine's sums on the way
+                Transcripts.compare(seed, expected, found, seen);
+                ofCpp.verify();
+            }
+        }
+        assertThat(seen).as("what has happened in the histories").containsAll(wanted);
+    }
+
+    @Test
+    void shouldAllocateReportAndRebuildAndReserveNothingTwiceWhenItsConnectionIsCut() throws Exception {
+        // given
+        final Authority authority = new Authority(scratch.resolve("authority"));
+        final int port = FreePorts.inARow(3);
+        Cli.run("init", "--dir", data()).text();
+        serve(data(), authority.server(), authority, port + 2, "--port", Integer.toString(port))
+                .await("serving cluster ");
+        final Disks disks = new Disks("localhost:" + (port + 1), Path.of(data(), "secrets"));
+        final Relay relay = keep(new Relay(port + 2));
+        final Authority.Issued own = authority.client("extent-manager");
+        final Service service = new Service("localhost:" + relay.port(), authority.ca(), own.certificate(), own.key());
+
+        // when
+        service.ask("create first 20", "created first");
+        service.ask("create second 5", "created second");
+        service.ask("delete second", "deleted second");
+        service.ask("create huge 20000", "refused: ");
+
+        // then
+        awaitSums(service, 20);
+
+        // when: the server has reserved, and the answer is cut in two
+        relay.cutAnswerOf(200 * REPLICAS * Integer.BYTES);
+        service.ask("create third 200", "created third");
+
+        // then
+        assertThat(service.said()).contains("session lost: ");
+        awaitSums(service, 220);
+
+        // when
+        final int lost = disks.loseOne();
+
+        // then
+        await(() -> !service.bytesByChunk().containsKey(lost), service::said);
+        awaitSums(service, 220);
+
+        // when: it starts again, with a secret in place of its certificate, and names the server by its address
+        service.close();
+        final Service next = new Service("127.0.0.1:" + (port + 2), authority.ca(), Path.of(data(), "secrets"));
+        next.ask("delete first", "deleted first");
+
+        // then
+        awaitSums(next, 200);
+
+        // and: it is told what is wrong with a certificate
+        next.close();
+        final Authority stranger = new Authority(scratch.resolve("stranger"));
+        final Authority.Issued foreign = stranger.client("extent-manager");
+        new Service("localhost:" + (port + 2), stranger.ca(), own.certificate(), own.key())
+                .await("the server's certificate is not trusted");
+        new Service("localhost:" + (port + 2), authority.ca(), foreign.certificate(), foreign.key())
+                .await("the server does not take this client's certificate");
+    }
+
+    @Test
+    void shouldRebuildSpreadDrainAndFailOverInASecureCluster() throws Exception {
+        // given: a pipe, because the service ends with its input
+        final Path commands = scratch.resolve("commands");
+        build.run("mkfifo", commands.toString());
+        final String program = build.volumeService().toString();
+        final RandomAccessFile input = keep(new RandomAccessFile(commands.toFile(), "rw"));
+        final ExtentManagerTrial trial = keep(new ExtentManagerTrial(scratch));
+        input.writeBytes("create disk " + ExtentManagerTrial.EXTENTS + "\n");
+
+        // when, then
+        trial.run(new ProcessBuilder(
+                        program,
+                        String.join(",", trial.members()),
+                        "7",
+                        scratch.resolve("table").toString(),
+                        trial.ca().toString(),
+                        trial.secrets().toString())
+                .redirectInput(commands.toFile()));
+        assertThat(trial.output()).contains("session lost: ");
+
+        // when: the volume is attached to a node that lacks some of its replicas; each node has the id of its chunk
+        final Map<String, Long> replicas = text(scratch.resolve("table"))
+                .lines()
+                .collect(Collectors.groupingBy(line -> line.split(" ", -1)[2], Collectors.counting()));
+        final String node = Collections.min(replicas.keySet(), Comparator.comparing(replicas::get));
+        assertThat(replicas.get(node)).isLessThan(ExtentManagerTrial.EXTENTS);
+        input.writeBytes("attach disk " + node + "\n");
+
+        // then
+        trial.await(
+                "every extent has a local replica",
+                () -> trial.ask(Role.OPERATOR, "{'command':'spread'}")
+                                .at("/rows/0/local")
+                                .asInt(0)
+                        == ExtentManagerTrial.EXTENTS);
+
+        // and: it answers stop checks; only a count of the extents shows that such a set is safe or not
+        final List<String> ofFirstExtent = text(scratch.resolve("table"))
+                .lines()
+                .limit(REPLICAS)
+                .map(line -> line.split(" ", -1)[2])
+                .toList();
+        awaitStopAnswer(trial, 1, ofFirstExtent, "NO");
+        awaitStopAnswer(
+                trial,
+                2,
+                replicas.keySet().stream().filter(other -> !other.equals(node)).toList(),
+                "YES");
+    }
+
+    private static void awaitStopAnswer(
+            final ExtentManagerTrial trial, final int owner, final List<String> nodes, final String answer) {
+        final String request = "{'command':'checkStop','owner':%d,'mode':'CHECK','durationMs':60000,'nodes':%s}"
+                .formatted(owner, nodes);
+        trial.await(
+                "the answer " + answer + " to " + request,
+                () -> trial.ask(Role.OPERATOR, request)
+                        .path("answer")
+                        .asString("")
+                        .equals(answer));
+    }
+
+    @Test
+    @Tag("long")
+    void shouldGoOnWhenTheLeaderOfAClusterHasDied() throws Exception {
+        // given
+        final Authority authority = new Authority(scratch.resolve("authority"));
+        final Authority.Issued ofMembers = authority.server();
+        final int port = FreePorts.inARow(MEMBERS * PORTS_APART);
+        Cli.run("init", "--dir", data(), "--members", endpoints(member -> member + "=", port))
+                .text();
+        final List<ServerProcess> members = IntStream.range(0, MEMBERS)
+                .mapToObj(member -> serve(
+                        Path.of(data(), "member-" + member).toString(),
+                        ofMembers,
+                        authority,
+                        port + PORTS_APART * member + TLS_PORT,
+                        // Nobody may take the leader for dead because the machine is slow.
+                        "-Dcluster.election-timeout=10s"))
+                .toList();
+        final Path secrets = Path.of(data(), "member-0", "secrets");
+        final Disks disks = new Disks(endpoints(_ -> "", port + DATAGRAM_PORT), secrets);
+        final Service service = new Service(endpoints(_ -> "", port + TLS_PORT), authority.ca(), secrets);
+        service.ask("create first 50", "created first");
+        final int leader = Cli.run("cluster", "leader", "--json", "--dir", data())
+                .json()
+                .get("member")
+                .intValue();
+
+        // when: it dies amid requests
+        for (int volume = 0; volume < 300; volume++) {
+            service.tell("create v" + volume + " 2");
+        }
+        service.await("created v10\n");
+        members.get(leader).stop();
+        service.tell("delete first");
+        service.tell("create last 30");
+        members.get(leader).kill();
+        service.await("created last");
+
+        // then
+        assertThat(service.said()).contains("session lost: ");
+        awaitSums(service, 630);
+
+        // and: the next leader lets it rebuild
+        final int lost = disks.loseOne();
+        await(() -> !service.bytesByChunk().containsKey(lost), service::said);
+        awaitSums(service, 630);
+    }
+
+    /** Until the server counts on each chunk the bytes of the service's table, and has nothing reserved beyond them. */
+    private void awaitSums(final Service service, final int extents) {
+        assertThat(service.table().stream().map(row -> row[0] + " on " + row[2]).distinct())
+                .hasSize(extents * REPLICAS);
+        await(
+                () -> allocatedByChunk().equals(service.bytesByChunk()),
+                () -> allocatedByChunk() + " at the server, " + service.bytesByChunk() + " after\n" + service.said());
+    }
+
+    private Map<Integer, Long> allocatedByChunk() {
+        final Map<Integer, Long> allocated = new TreeMap<>();
+        for (final JsonNode chunk : chunks()) {
+            allocated.put(
+                    chunk.get("chunk").intValue(),
+                    chunk.get("capacityAllocated").longValue());
+        }
+        allocated.values().removeIf(bytes -> bytes == 0);
+        return allocated;
+    }
+
+    private JsonNode chunks() {
+        return Cli.run("chunk", "list", "--json", "--dir", data(), "--timeout", "60")
+                .json();
+    }
+
+    private String data() {
+        return scratch.resolve("data").toString();
+    }
+
+    private ServerProcess serve(
+            final String data,
+            final Authority.Issued own,
+            final Authority ofClients,
+            final int tlsPort,
+            final String... more) {
+        final Stream<String> words = Stream.of(
+                "serve",
+                "--dir",
+                data,
+                "-Dserver.idle=BACKOFF",
+                "-Dtls.endpoint=127.0.0.1:" + tlsPort,
+                "-Dtls.certificate=" + own.certificate(),
+                "-Dtls.key=" + own.key(),
+                "-Dtls.client-ca=" + ofClients.ca());
+        return keep(ServerProcess.start(Stream.concat(words, Stream.of(more)).toArray(String[]::new)));
+    }
+
+    private <T extends AutoCloseable> T keep(final T toEnd) {
+        started.add(toEnd);
+        return toEnd;
+    }
+
+    private static String endpoints(final IntFunction<String> prefix, final int port) {
+        return IntStream.range(0, MEMBERS)
+                .mapToObj(member -> prefix.apply(member) + "localhost:" + (port + PORTS_APART * member))
+                .collect(Collectors.joining(","));
+    }
+
+    private static void await(final BooleanSupplier condition, final Supplier<String> otherwise) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
+        while (!condition.getAsBoolean()) {
+            assertThat(System.nanoTime() - deadlineNs).as(otherwise).isNegative();
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+    }
+
+    private static String text(final Path file) {
+        try {
+            return Files.readString(file);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Chunks on nodes of their own, which a thread keeps alive. */
+    private final class Disks implements AutoCloseable {
+        private final List<ChunkClient> clients = new ArrayList<>();
+        private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+        private final Thread thread;
+        private volatile boolean isClosed;
+
+        Disks(final String server, final Path secrets) {
+            for (int node = 1; node <= CHUNKS; node++) {
+                clients.add(ChunkClient.asyncConnect(new ChunkClient.Context()
+                        .session(new SessionContext()
+                                .channel("datagram:" + server)
+                                .secretsFile(secrets)
+                                .errorHandler(_ -> {})
+                                .incarnation(1))
+                        .registration(new ChunkRegistration("n" + node, "10.0.0." + node, "z", "r", "", 1, "", 0, 0))
+                        .probe(measurement -> measurement.tier(Tier.CAPACITY, 1L << 40, 0, 0, 0))));
+            }
+            thread = Thread.ofPlatform().start(this::keepAlive);
+            keep(this);
+            await(
+                    () -> chunks().findValuesAsString("health").stream()
+                                    .filter("HEALTHY"::equals)
+                                    .count()
+                            == CHUNKS,
+                    () -> chunks().toString());
+        }
+
+        /** Returns the chunk's id. */
+        int loseOne() {
+            tasks.add(() -> clients.getFirst().diskGone("pulled"));
+            return clients.getFirst().chunk();
+        }
+
+        private void keepAlive() {
+            while (!isClosed) {
+                Stream.generate(tasks::poll).takeWhile(task -> task != null).forEach(Runnable::run);
+                clients.forEach(ChunkClient::poll);
+                LockSupport.parkNanos(PAUSE_NS / 5);
+            }
+            clients.forEach(ChunkClient::close);
+        }
+
+        @Override
+        public void close() {
+            isClosed = true;
+            await(() -> !thread.isAlive(), () -> "the chunks go on");
+        }
+    }
+
+    /** The example, as extent manager 7. */
+    private final class Service implements AutoCloseable {
+        private final Path table = scratch.resolve("table");
+        private final Path output = Files.createTempFile(scratch, "volumes", ".log");
+        private final Process process;
+
+        Service(final String server, final Path... files) throws IOException, InterruptedException {
+            final List<String> command =
+                    new ArrayList<>(List.of(build.volumeService().toString(), server, "7", table.toString()));
+            Stream.of(files).map(Path::toString).forEach(command::add);
+            process = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start();
+            keep(this);
+        }
+
+        void tell(final String line) throws IOException {
+            process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
+            process.getOutputStream().flush();
+        }
+
+        void ask(final String line, final String answer) throws IOException {
+            tell(line);
+            await(answer);
+        }
+
+        void await(final String words) {
+            CppExtentManagerIT.await(() -> said().contains(words) || !process.isAlive(), this::said);
+            assertThat(said()).contains(words);
+        }
+
+        String said() {
+            return text(output);
+        }
+
+        /** A row for each segment: extent, volume, chunk, bytes. */
+        List<String[]> table() {
+            return text(table).lines().map(line -> line.split(" ", -1)).toList();
+        }
+
+        Map<Integer, Long> bytesByChunk() {
+            return table().stream()
+                    .collect(Collectors.toMap(row -> Integer.valueOf(row[2]), row -> Long.valueOf(row[3]), Long::sum));
+        }
+
+        @Override
+        public void close() {
+            process.destroyForcibly().onExit().join();
+        }
+    }
+}

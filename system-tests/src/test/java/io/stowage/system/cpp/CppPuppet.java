@@ -1,0 +1,61 @@
+package io.stowage.system.cpp;
+
+import java.io.BufferedReader;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/** The extent manager in C++, in a process of its own. */
+final class CppPuppet implements Puppet, AutoCloseable {
+    private static final String RETURNS = "=";
+
+    private final Puppet listener;
+    private final Process process;
+    private final BufferedReader in;
+    private final BufferedWriter out;
+
+    CppPuppet(final Path program, final Puppet listener) throws IOException {
+        this.listener = listener;
+        process = new ProcessBuilder(program.toString())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        in = process.inputReader(StandardCharsets.US_ASCII);
+        out = process.outputWriter(StandardCharsets.US_ASCII);
+    }
+
+    @Override
+    public long[] call(final String word, final long... numbers) {
+        try {
+            say(word, numbers);
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                final String[] words = line.split(" ", -1);
+                final long[] told = Arrays.stream(words, 1, words.length)
+                        .mapToLong(Long::parseLong)
+                        .toArray();
+                if (words[0].equals(RETURNS)) {
+                    return told;
+                }
+                say(RETURNS, listener.call(words[0], told));
+            }
+            throw new AssertionError("the puppet has ended in " + word + Arrays.toString(numbers));
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void say(final String word, final long[] numbers) throws IOException {
+        out.write(word);
+        for (final long number : numbers) {
+            out.append(' ').append(Long.toString(number));
+        }
+        out.append('\n').flush();
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

@@ -1,0 +1,104 @@
+package io.stowage.system.cpp;
+
+import static io.stowage.system.cpp.Numbers.flag;
+
+import io.stowage.client.space.SpaceClass;
+import io.stowage.system.cpp.Numbers.Segment;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The part of a {@link Table} that reports spread: it updates the index, attaches extents, and doubts disks at random. */
+final class IndexFeed {
+    private record Attachment(long node, long zone) {}
+
+    private static final int WIDE = 24;
+    private static final int WIDE_EXTENTS = 400;
+    private static final Attachment NONE = new Attachment(0, 0);
+
+    private final Random random;
+    private final Puppet manager;
+    private final Map<Long, List<Segment>> indexed = new TreeMap<>();
+    private final Map<Long, Attachment> attachments = new HashMap<>();
+
+    /** By chunk, as they were listed. */
+    private final Map<Long, Attachment> locations = new HashMap<>();
+
+    private final Set<Long> unverified = new HashSet<>();
+
+    IndexFeed(final Random random, final Puppet manager) {
+        this.random = random;
+        this.manager = manager;
+    }
+
+    void onStart() {
+        indexed.clear();
+        attachments.clear();
+        // Sometimes wide extents that cannot be moved make a scan take several slices.
+        for (long id = random.nextInt(5) == 0 ? -WIDE_EXTENTS : 0; id < 0; id++) {
+            final long[] chunks = random.longs(WIDE, 1, History.CHUNKS + 1).toArray();
+            manager.call("index", Numbers.join(Numbers.of(id, 0, 1 + random.nextInt(WIDE), 0), chunks));
+        }
+    }
+
+    /** Puts the extents that have changed, and removes those that are gone. */
+    void update(final Map<Long, List<Segment>> extents) {
+        for (final long id : List.copyOf(indexed.keySet())) {
+            if (!extents.containsKey(id)) {
+                indexed.remove(id);
+                manager.call("unindex", id);
+            }
+        }
+        extents.forEach((id, segments) -> {
+            if (!segments.equals(indexed.put(id, List.copyOf(segments)))) {
+                put(id, segments, random.nextInt(12) == 0 ? 1 << random.nextInt(segments.size()) : 0);
+            }
+        });
+    }
+
+    void act(final int chunks) {
+        final int dice = random.nextInt(100);
+        final long chunk = 1L + random.nextInt(chunks);
+        if (dice < 25 && !indexed.isEmpty()) {
+            final long id = List.copyOf(indexed.keySet()).get(random.nextInt(indexed.size()));
+            final Attachment there = locations.getOrDefault(chunk, NONE);
+            final Attachment attachment = new Attachment(dice < 22 ? there.node : 0, dice >= 18 ? there.zone : 0);
+            attachments.put(id, attachment);
+            manager.call("attach", id, attachment.node, attachment.zone, flag(random.nextInt(5) != 0));
+        } else if (dice < 28) {
+            unverified.clear();
+            unverified.addAll(List.of(chunk, chunk + random.nextInt(3)));
+        } else if (dice < 30) {
+            manager.call("backlog", 1, random.nextInt(2) * History.MIB, random.nextInt(2), random.nextInt(2));
+        } else if (dice < 32) {
+            manager.call("takeMoves", flag(random.nextInt(4) != 0));
+        } else if (dice < 45) {
+            manager.call("inMaintenance", chunk);
+        }
+    }
+
+    /** The local node and the preferred zone. */
+    long[] attachmentOf(final long extent) {
+        final Attachment attachment = attachments.getOrDefault(extent, NONE);
+        return Numbers.of(attachment.node, attachment.zone);
+    }
+
+    void onLocated(final Numbers told) {
+        locations.put(told.next(), new Attachment(told.next(), told.next()));
+    }
+
+    boolean isVerified(final long chunk) {
+        return !unverified.contains(chunk);
+    }
+
+    private void put(final long id, final List<Segment> segments, final long stale) {
+        final int tier = SpaceClass.tier(segments.getFirst().spaceClass()).value();
+        final int needed = segments.size() == Table.CODED_WIDTH ? 2 : 1;
+        final long[] chunks = segments.stream().mapToLong(Segment::chunk).toArray();
+        manager.call("index", Numbers.join(Numbers.of(id, tier, needed, stale), chunks));
+    }
+}

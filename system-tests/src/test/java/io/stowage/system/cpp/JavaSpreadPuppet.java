@@ -1,0 +1,61 @@
+package io.stowage.system.cpp;
+
+import io.stowage.client.space.ChunkListing;
+import io.stowage.client.space.ExtentIndex;
+import io.stowage.client.space.ExtentProtocol;
+import io.stowage.codecs.ChunkStateChangedDecoder;
+import io.stowage.codecs.ChunksReplyDecoder;
+import io.stowage.codecs.Tier;
+import org.agrona.collections.IntHashSet;
+
+/** The index and the chunk listing of a {@link JavaPuppet}. */
+final class JavaSpreadPuppet implements ChunkListing.Listener {
+    private final ExtentProtocol protocol;
+    private final Puppet listener;
+    private final ExtentIndex index = new ExtentIndex();
+
+    JavaSpreadPuppet(final ExtentProtocol protocol, final Puppet listener) {
+        this.protocol = protocol;
+        this.listener = listener;
+    }
+
+    void obey(final String word, final Numbers given) {
+        switch (word) {
+            case "reportSpread" -> {
+                protocol.reportSpread(index, chunk -> listener.call("verified", chunk)[0] != 0);
+                protocol.chunkListing().subscribe(this);
+            }
+            case "backlog" -> protocol.tieringBacklog(given.nextInt(), given.next(), given.nextInt(), given.nextInt());
+            case "index" -> {
+                final long id = given.next();
+                final Tier tier = Tier.get((short) given.next());
+                final int needed = given.nextInt();
+                final long stale = given.next();
+                index.put(id, tier, needed, given.rest(), stale);
+            }
+            case "attach" -> index.attach(given.next(), given.nextInt(), given.nextInt(), given.next() != 0);
+            case "unindex" -> index.remove(given.next());
+            default -> throw new AssertionError(word);
+        }
+    }
+
+    @Override
+    public void onChunk(final ChunksReplyDecoder.RowsDecoder row) {
+        listener.call(
+                "located",
+                Numbers.join(
+                        Numbers.of(row.chunk(), row.node(), row.zone(), row.rack(), row.brick(), row.stopping()),
+                        Numbers.of(row.incarnation(), row.capabilities(), row.capacityBytes(), row.capacityAllocated()),
+                        Numbers.of(row.performanceBytes(), row.performanceAllocated())));
+    }
+
+    @Override
+    public void onListed(final IntHashSet ids) {
+        listener.call("listed", ids.size());
+    }
+
+    @Override
+    public void onStateChanged(final ChunkStateChangedDecoder event) {
+        listener.call("listedState", event.chunk(), event.isolation().value());
+    }
+}

@@ -1,0 +1,40 @@
+package io.stowage.system.cpp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.MessageHeaderEncoder;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** What the clients in Java and C++ did in one history, a line for each frame, call and callback. */
+final class Transcripts {
+    private static final int CORRELATION_ID_OFFSET =
+            MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.correlationIdEncodingOffset();
+
+    private Transcripts() {}
+
+    /** Every byte of a frame but its correlation id, which each client counts in its own way. */
+    static String lineOf(final byte[] sent) {
+        final UnsafeBuffer frame = new UnsafeBuffer(sent.clone());
+        frame.putLong(CORRELATION_ID_OFFSET, 0);
+        return "sends " + new MessageHeaderDecoder().wrap(frame, 0).templateId() + " "
+                + HexFormat.of().formatHex(frame.byteArray());
+    }
+
+    /** Fails at the first difference. Adds the names of the events that occurred to a set. */
+    static void compare(final long seed, final List<String> ofJava, final List<String> ofCpp, final Set<String> seen) {
+        for (int line = 0; line < Math.min(ofJava.size(), ofCpp.size()); line++) {
+            if (!ofCpp.get(line).equals(ofJava.get(line))) {
+                assertThat(ofCpp.get(line))
+                        .as("seed %d, after %s", seed, ofCpp.subList(Math.max(0, line - 5), line))
+                        .isEqualTo(ofJava.get(line));
+            }
+        }
+        assertThat(ofCpp.size()).as("lines of seed %d", seed).isEqualTo(ofJava.size());
+        ofCpp.stream().filter(line -> line.startsWith("on ")).forEach(line -> seen.add(line.split(" ", -1)[1]));
+    }
+}

@@ -1,0 +1,113 @@
+package io.stowage.system.load;
+
+import io.stowage.client.ChunkClient;
+import io.stowage.client.chunk.ChunkListener;
+import io.stowage.client.chunk.ChunkState;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
+/**
+ * Chunks of the SDK that keep alive on a thread of their own. On the test's thread they would fall silent whenever that waits for a process or a
+ * command, and on a busy machine for long enough that the server refuses space.
+ */
+public final class LivingChunks implements AutoCloseable {
+    private static final long PAUSE_MS = 2;
+
+    private final List<Chunk> chunks;
+    private final CompletableFuture<Void> loop;
+    private volatile boolean isClosed;
+
+    /** Begins to connect; the contexts get their listeners here. */
+    public LivingChunks(final List<ChunkClient.Context> contexts) {
+        chunks = contexts.stream().map(Chunk::new).toList();
+        loop = CompletableFuture.runAsync(
+                this::run, Thread.ofPlatform().name("chunks").daemon()::start);
+    }
+
+    /** Waits until each has been told that it is alive. */
+    public void awaitAlive() {
+        await("the chunks did not come up", chunk -> chunk.state == ChunkState.ALIVE);
+    }
+
+    /** Waits until a keepalive of each is answered. Gives back the longest time that one was without an answer since the last call. */
+    long awaitKeepAlives() {
+        final long startNs = System.nanoTime();
+        await("the chunks are not heard any more", chunk -> chunk.lastAckNs - startNs >= 0);
+        return chunks.stream()
+                .mapToLong(chunk -> chunk.longestGapNs.getAndSet(0))
+                .max()
+                .orElse(0);
+    }
+
+    /** Throws what has ended the thread before its time. */
+    @Override
+    public void close() {
+        isClosed = true;
+        try {
+            loop.join();
+        } finally {
+            CloseHelper.closeAll(chunks.stream().map(chunk -> chunk.client).toList());
+        }
+    }
+
+    private void run() {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(PAUSE_MS);
+        while (!isClosed) {
+            int workCount = 0;
+            for (final Chunk chunk : chunks) {
+                workCount += chunk.poll();
+            }
+            idle.idle(workCount);
+        }
+    }
+
+    private void await(final String otherwise, final Predicate<Chunk> condition) {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(PAUSE_MS);
+        final long deadlineNs = System.nanoTime() + FaultClients.TIMEOUT_NS;
+        while (!chunks.stream().allMatch(condition)) {
+            if (loop.isCompletedExceptionally()) {
+                throw new AssertionError(otherwise, loop.exceptionNow());
+            }
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new AssertionError(otherwise + ": "
+                        + chunks.stream().map(chunk -> chunk.state).toList());
+            }
+            idle.idle();
+        }
+    }
+
+    /** A client, and what the test's thread may see of it. */
+    private static final class Chunk implements ChunkListener {
+        private final ChunkClient client;
+        private final AtomicLong longestGapNs = new AtomicLong();
+        private volatile long lastAckNs = System.nanoTime();
+        private volatile ChunkState state;
+
+        Chunk(final ChunkClient.Context context) {
+            client = ChunkClient.asyncConnect(context.listener(this));
+            state = client.state();
+        }
+
+        int poll() {
+            final int workCount = client.poll();
+            state = client.state();
+            return workCount;
+        }
+
+        @Override
+        public void onAck(
+                final long fence, final Health health, final AdminState adminState, final Isolation isolation) {
+            final long nowNs = System.nanoTime();
+            longestGapNs.accumulateAndGet(nowNs - lastAckNs, Math::max);
+            lastAckNs = nowNs;
+        }
+    }
+}

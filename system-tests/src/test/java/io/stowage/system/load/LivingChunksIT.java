@@ -1,0 +1,51 @@
+package io.stowage.system.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Role;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.system.fixture.SmallServer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the tests of faults rely on: their chunks do not fall silent while they wait. */
+@Timeout(300)
+@Tag("slow")
+class LivingChunksIT {
+    @TempDir
+    private Path scratch;
+
+    @Test
+    void shouldKeepAliveWhileTheTestWaitsForSomethingElse() throws InterruptedException {
+        final List<String> args = new ArrayList<>(List.of("serve", "--dir", scratch.toString(), "--port", "0"));
+        args.addAll(SmallServer.settings());
+        try (FaultClients clients = new FaultClients();
+                ServerProcess server = ServerProcess.start(args.toArray(String[]::new))) {
+            final String channel = SmallServer.channel(server);
+            clients.connectChunks(channel);
+            try (BlockingOperator operator =
+                    BlockingOperator.connect(clients.session(channel, Role.OPERATOR), FaultClients.TIMEOUT_NS)) {
+                List<ChunkRow> chunks = operator.chunks();
+                final long beforeMs = chunks.stream()
+                        .mapToLong(ChunkRow::lastKeepAliveMs)
+                        .max()
+                        .orElseThrow();
+
+                while (chunks.stream().anyMatch(chunk -> chunk.lastKeepAliveMs() <= beforeMs)) {
+                    TimeUnit.MILLISECONDS.sleep(100);
+                    chunks = operator.chunks();
+                    assertThat(chunks).extracting(ChunkRow::health).doesNotContain(Health.DISCONNECTED);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package io.stowage.system.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.faults.FreePorts;
+import io.stowage.tools.Cli;
+import io.stowage.tools.cli.Version;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.lang.module.ModuleFinder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Builds a release of the last commit, and uses it from outside the checkout. */
+@Timeout(1_800)
+@Tag("long")
+class ReleaseIT {
+    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final String VERSION = Version.text().replace("-SNAPSHOT", "");
+    private static final String URL = "https://example.org/stowage";
+    private static final String MAINTAINER = "Zoë O'Neil & Co \\1 <zoe@example.org>";
+
+    @TempDir
+    private static Path scratch;
+
+    private static Path release;
+    private static Path debianPackage;
+
+    @BeforeAll
+    static void build() throws Exception {
+        release = scratch.resolve("the release");
+        debianPackage = release.resolve("stowage_" + VERSION + "_all.deb");
+        Command.run(ROOT + "/.ci/release", "--output", release.toString(), "--url", URL, "--maintainer", MAINTAINER);
+    }
+
+    @Test
+    void shouldHaveAChecksumForEachPackage() throws Exception {
+        assertThat(Command.run("env", "-C", release.toString(), "sha256sum", "--check", "SHA256SUMS")
+                        .lines())
+                .containsExactlyInAnyOrder(
+                        debianPackage.getFileName() + ": OK",
+                        "stowage-" + VERSION + ".tar.gz: OK",
+                        "stowage-" + VERSION + "-image.tar: OK",
+                        "stowage-" + VERSION + ".cdx.json: OK");
+        assertThat(Command.run("dpkg-deb", "--field", debianPackage.toString(), "Maintainer"))
+                .isEqualToIgnoringNewLines(MAINTAINER);
+    }
+
+    /** A jar with the classifier {@code native} is listed under the same name and version as its library. */
+    @Test
+    void shouldListEveryShippedLibraryInTheBillOfMaterials() throws Exception {
+        final List<String> listed = Cli.parse(Files.readString(release.resolve("stowage-" + VERSION + ".cdx.json")))
+                .get("components")
+                .valueStream()
+                .map(part -> part.get("name").stringValue() + '-'
+                        + part.get("version").stringValue() + ".jar")
+                .toList();
+
+        assertThat(Command.run("dpkg-deb", "--contents", debianPackage.toString())
+                        .lines()
+                        .filter(file -> file.endsWith(".jar"))
+                        .map(file -> file.substring(file.lastIndexOf('/') + 1).replace("-native.jar", ".jar")))
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(listed.stream(), Stream.of("stowage-tools-" + VERSION + ".jar"))
+                                .toList());
+    }
+
+    @Test
+    void shouldPublishTheSdkWithSourcesJavadocAndModuleNames() throws IOException {
+        for (final String module : List.of("client", "codecs")) {
+            assertThat(artifact(module, "-sources.jar")).isNotEmptyFile();
+            assertThat(artifact(module, "-javadoc.jar")).isNotEmptyFile();
+            final Path renamed = Files.copy(artifact(module, ".jar"), scratch.resolve(module + ".jar"));
+            assertThat(ModuleFinder.of(renamed).find("stowage." + module)).isPresent();
+        }
+        assertThat(artifact("parent", ".pom"))
+                .content()
+                .contains("<url>" + URL + "</url>", "<scm ", "<licenses>", "<developers>")
+                .doesNotContain("SNAPSHOT");
+        try (ZipFile javadoc = new ZipFile(artifact("client", "-javadoc.jar").toFile())) {
+            assertThat(javadoc.getInputStream(javadoc.getEntry("index.html")))
+                    .asString(StandardCharsets.UTF_8)
+                    .containsSubsequence("ExtentKeeper", "ChunkClient", "BlockingOperator");
+            assertThat(javadoc.getEntry("io/stowage/client/ChunkClient.html")).isNotNull();
+            assertThat(javadoc.getEntry("io/stowage/client/RollCall.html")).isNull();
+        }
+    }
+
+    @Test
+    void shouldRunTheFirstProgramFromAnotherProjectAgainstThePackagedServer() throws Exception {
+        final Path libraries = buildConsumer();
+        Command.run("dpkg-deb", "--extract", debianPackage.toString(), scratch + "/unpacked");
+        final String launcher = scratch + "/unpacked/usr/share/stowage/bin/stowage";
+        final String directory = scratch + "/data";
+        final int port = FreePorts.inARow(2);
+        assertThat(Command.run(launcher, "--version"))
+                .startsWith("stowage " + VERSION)
+                .doesNotContain("SNAPSHOT");
+
+        final Process server = new ProcessBuilder(
+                        launcher, "serve", "--dir", directory, "--port", "" + port, "--seconds", "300")
+                .redirectErrorStream(true)
+                .start();
+        try (BufferedReader log = server.inputReader()) {
+            assertThat(log.lines().anyMatch(line -> line.contains("serving cluster ")))
+                    .isTrue();
+            Command.run(
+                    launcher,
+                    "scenario",
+                    "--dir",
+                    directory,
+                    "--connect",
+                    "ipc",
+                    threeChunks().toString());
+
+            assertThat(Command.run(
+                            System.getProperty("java.home") + "/bin/java",
+                            "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+                            "-cp",
+                            libraries.resolveSibling("classes") + ":" + libraries + "/*",
+                            "io.stowage.examples.FirstProgram",
+                            "aeron:udp?endpoint=localhost:" + port))
+                    .containsPattern("\\[[123], [123], [123]]");
+        } finally {
+            server.destroy();
+            server.waitFor();
+        }
+    }
+
+    /** Stowage can come only from the release: the user's local Maven repository is read for the other libraries, and not written. */
+    private static Path buildConsumer() throws Exception {
+        final Path project = scratch.resolve("consumer");
+        final Path sources = Path.of("src/main/java/io/stowage/examples");
+        Files.createDirectories(project.resolve(sources));
+        for (final String file : List.of("FirstProgram.java", "MemoryStore.java")) {
+            Files.copy(
+                    ROOT.resolve("examples").resolve(sources).resolve(file),
+                    project.resolve(sources).resolve(file));
+        }
+        Files.copy(Path.of("src/test/resources/consumer/pom.xml"), project.resolve("pom.xml"));
+        Command.run(
+                ROOT + "/mvnw",
+                "-B",
+                "-q",
+                "--file=" + project,
+                "-Dmaven.repo.local=" + scratch + "/local",
+                "-Dmaven.repo.local.tail=" + System.getProperty("user.home") + "/.m2/repository",
+                "-Drelease.repository=" + release.resolve("repository").toUri(),
+                "-Drelease.version=" + VERSION,
+                "compile",
+                "dependency:copy-dependencies");
+        assertThat(scratch.resolve("local/io/stowage/stowage-client/" + VERSION))
+                .isNotEmptyDirectory();
+        return project.resolve("target/dependency");
+    }
+
+    private static Path threeChunks() throws IOException {
+        final String chunk = """
+                {"command":"registerNode","name":"node-N","dataIp":"10.0.0.N"}
+                {"command":"registerChunk","ip":"10.0.0.N","port":10201}
+                {"command":"keepAlive","chunk":N,"fence":"none","tiers":{"CAPACITY":{"total":1099511627776}}}
+                {"expect":{"result":"OK"}}
+                """;
+        return Files.write(
+                scratch.resolve("chunks.jsonl"),
+                Stream.of("1", "2", "3").map(id -> chunk.replaceAll("N\\b", id)).toList());
+    }
+
+    private static Path artifact(final String module, final String suffix) {
+        final String name = "stowage-" + module;
+        return release.resolve("repository/io/stowage", name, VERSION, name + '-' + VERSION + suffix);
+    }
+}

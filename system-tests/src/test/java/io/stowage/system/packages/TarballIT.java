@@ -1,0 +1,50 @@
+package io.stowage.system.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.tools.cli.Version;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the tarball holds beside the program. */
+@DisabledIfSystemProperty(named = "assembly.skipAssembly", matches = "true", disabledReason = "no package was built")
+class TarballIT {
+    private static final Pattern LINK_TO_A_FILE = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");
+
+    @TempDir
+    private static Path root;
+
+    @BeforeAll
+    static void unpack() throws IOException, InterruptedException {
+        final String tarball = "../tools/target/stowage-" + Version.text() + ".tar.gz";
+        Command.run("tar", "-xzf", tarball, "-C", root.toString(), "--strip-components=1", "--exclude=*.jar");
+    }
+
+    @Test
+    void shouldHoldTheJavadocOfTheSdk() {
+        assertThat(root.resolve("docs/javadoc/io/stowage/client/keeper/ExtentKeeper.html"))
+                .exists();
+    }
+
+    @Test
+    void shouldHoldTheDescriptionsOfBothProtocols() {
+        assertThat(root.resolve("schema/openapi.json")).content().contains("/v1/reserveForAllocation");
+        assertThat(root.resolve("schema/stowage-schema.xml")).content().contains("ReserveForAllocation");
+    }
+
+    @Test
+    void shouldHoldAllThatItsReadmeLinksTo() throws IOException {
+        assertThat(LINK_TO_A_FILE
+                        .matcher(Files.readString(root.resolve("README.md")))
+                        .results()
+                        .map(link -> link.group(1)))
+                .contains("CHANGELOG.md")
+                .allSatisfy(file -> assertThat(root.resolve(file)).exists());
+    }
+}

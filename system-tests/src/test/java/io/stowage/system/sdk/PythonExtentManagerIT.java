@@ -1,0 +1,110 @@
+package io.stowage.system.sdk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import io.stowage.codecs.Role;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The Python example, and the event feed that it relies on, at three members with secrets and TLS. */
+@Tag("slow")
+@Timeout(900)
+class PythonExtentManagerIT {
+    private static final String EXAMPLE = "../examples/src/main/python/extent_manager.py";
+
+    @TempDir
+    private Path scratch;
+
+    @Test
+    void shouldKeepItsExtentsThroughALossCorrectedRacksADrainAndAFailover() throws IOException, InterruptedException {
+        requirePython();
+        final Path data = scratch.resolve("data");
+        try (ExtentManagerTrial trial = new ExtentManagerTrial(scratch)) {
+            final ProcessBuilder example = new ProcessBuilder(
+                    "python3",
+                    "-I",
+                    "-S",
+                    EXAMPLE,
+                    "--members=" + String.join(",", trial.members()),
+                    "--ca=" + trial.ca(),
+                    "--secrets=" + trial.secrets(),
+                    "--em=1",
+                    "--data=" + data,
+                    "--extents=" + ExtentManagerTrial.EXTENTS);
+            trial.start(example);
+            final JsonNode start = trial.get(Role.OPERATOR, "/v1/events");
+            final String since = "/v1/events?after=" + start.get("position") + "&time=" + start.get("time");
+            assertThat(mayStop(trial, 1, "[1,2,3,4,5,6,7,8,9]")).isEqualTo("NO");
+
+            final int first = trial.loseChunk();
+            trial.correctRacks();
+            assertThat(mayStop(trial, 2, "[3,6,9]")).as("one rack").isEqualTo("YES");
+            // A restart: it continues with its saved table.
+            trial.start(example);
+            trial.drain();
+            final JsonNode ofOldLeader = trial.get(Role.OPERATOR, since).get("events");
+            final int second = trial.killLeader();
+
+            final JsonNode ofNewLeader = trial.get(Role.OPERATOR, since).get("events");
+            assertThat(ofNewLeader).startsWith(ofOldLeader.valueStream().toArray(JsonNode[]::new));
+            assertThat(ofNewLeader
+                            .valueStream()
+                            .filter(event ->
+                                    event.path("health").stringValue("").equals("LOST"))
+                            .map(event -> event.get("chunk").intValue()))
+                    .containsExactly(first, second);
+            trial.await("nothing stays reserved", () -> {
+                final JsonNode em = trial.get(Role.OPERATOR, "/v1/ems").at("/rows/0");
+                return em.get("pendingBytes").longValue() == 0
+                        && em.get("repositions").intValue() == 0
+                        && em.get("incarnation").intValue() == 2;
+            });
+            assertThat(trial.output()).contains("rebuild: ", "spread: ", "drain: ");
+        }
+        assertThatReplicasMatchTheTable(data);
+    }
+
+    private static String mayStop(final ExtentManagerTrial trial, final int owner, final String nodes) {
+        final String check = "{'command':'checkStop','owner':" + owner + ",'durationMs':60000,'nodes':" + nodes + "}";
+        final List<String> answers = new ArrayList<>();
+        trial.await("the extent manager answers the stop check", () -> {
+            final JsonNode reply = trial.ask(Role.OPERATOR, check);
+            answers.add(reply.path("answer").stringValue(""));
+            return reply.at("/ems/0/basis").stringValue("").equals("COUNTED");
+        });
+        return answers.getLast();
+    }
+
+    private static void assertThatReplicasMatchTheTable(final Path data) throws IOException {
+        final JsonNode extents =
+                JsonMapper.shared().readTree(data.resolve("table.json")).get("extents");
+        for (int extent = 0; extent < ExtentManagerTrial.EXTENTS; extent++) {
+            for (final JsonNode chunk : extents.get(extent)) {
+                assertThat(data.resolve("chunk-" + chunk + "/extent-" + extent)).hasContent("data of extent " + extent);
+            }
+        }
+        try (Stream<Path> files = Files.walk(data)) {
+            assertThat(files.filter(file -> file.toFile().getName().startsWith("extent-")))
+                    .hasSize(3 * ExtentManagerTrial.EXTENTS);
+        }
+    }
+
+    private static void requirePython() throws InterruptedException {
+        try {
+            new ProcessBuilder("python3", "--version").start().waitFor();
+        } catch (final IOException missing) {
+            abort("the Python example is not run: there is no python3");
+        }
+    }
+}

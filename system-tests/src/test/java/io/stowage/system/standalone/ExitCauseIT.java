@@ -1,0 +1,134 @@
+package io.stowage.system.standalone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import io.stowage.faults.FreePorts;
+import io.stowage.faults.LoopFileSystem;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.system.fixture.SmallServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An idle server or member whose machine fails exits, and its last line names the cause. Disk faults are skipped without the right to mount. */
+@Timeout(300)
+@Tag("slow")
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
+class ExitCauseIT {
+    private final boolean isMember;
+    private final int port = FreePorts.inARow(10);
+
+    @TempDir
+    private Path scratch;
+
+    ExitCauseIT(final boolean isMember) {
+        this.isMember = isMember;
+    }
+
+    @Test
+    void shouldNameAReadOnlyDiskAndStartOnceItIsWritable() throws Exception {
+        try (LoopFileSystem disk = mount();
+                ServerProcess server = awaitStart(start(disk.root()))) {
+            final String root = disk.root().toString();
+            run("mount", "--bind", "-o", "ro", root, root);
+            try {
+                assertExits(server, "is read-only");
+                try (ServerProcess again = start(disk.root())) {
+                    assertExits(again, "is read-only");
+                }
+            } finally {
+                run("umount", "--lazy", root);
+            }
+            awaitStart(start(disk.root())).close();
+        }
+    }
+
+    @Test
+    void shouldNameAnIoError() throws Throwable {
+        try (LoopFileSystem disk = mount();
+                ServerProcess server = awaitStart(start(disk.root()))) {
+            disk.cutPower();
+            // The wording depends on whether a write or the periodic flush fails first.
+            assertExits(server, disk.root().resolve("data").toString(), "Input/output error", "check the disk");
+        }
+    }
+
+    @Test
+    void shouldNameDeletedSharedMemory() {
+        try (ServerProcess server = awaitStart(start(scratch))) {
+            IoUtil.delete(scratch.resolve("shm").toFile(), true);
+            assertExits(server, "shared memory files");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void shouldExitAlthoughTheShutdownHangs() throws Exception {
+        try (ServerProcess server = awaitStart(start(scratch))) {
+            // The shutdown writes this file, and opening a pipe without a reader blocks.
+            final Path mark = scratch.resolve("data/journal.mark");
+            Files.delete(mark);
+            run("mkfifo", mark.toString());
+
+            IoUtil.delete(scratch.resolve("shm").toFile(), true);
+
+            assertExits(server, "shared memory files");
+            assertThat(server.output()).anyMatch(line -> line.contains("shutdown did not finish"));
+        }
+    }
+
+    private static void assertExits(final ServerProcess server, final String... cause) {
+        assertThat(server.awaitExit()).as("%s", server.output()).isEqualTo(1);
+        assertThat(server.output().getLast())
+                .as("%s", server.output())
+                .startsWith("stowage: ")
+                .contains(cause);
+    }
+
+    private ServerProcess start(final Path disk) {
+        final List<String> args =
+                new ArrayList<>(List.of("serve", "--dir", disk.resolve("data").toString()));
+        args.addAll(SmallServer.settings(
+                "media.aeron-directory=" + scratch.resolve("shm"), "server.idle=sleep", "session.max-sessions=64"));
+        args.addAll(
+                isMember
+                        ? SmallServer.options(
+                                "cluster.members=0=localhost:" + port,
+                                "cluster.member=0",
+                                "server.cluster-id=" + new UUID(1, 2),
+                                "cluster.log-term-bytes=1MiB")
+                        : List.of("--port", "0"));
+        return ServerProcess.start(args.toArray(String[]::new));
+    }
+
+    private ServerProcess awaitStart(final ServerProcess server) {
+        server.await(isMember ? "member 0 leads" : "on shared memory");
+        return server;
+    }
+
+    private LoopFileSystem mount() throws Exception {
+        try {
+            return LoopFileSystem.create(scratch, "ext4", 256 << 20);
+        } catch (final IOException cannot) {
+            return abort(String.valueOf(cannot.getMessage()));
+        }
+    }
+
+    private static void run(final String... command) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder(command).start().waitFor())
+                .as(String.join(" ", command))
+                .isZero();
+    }
+}

@@ -1,0 +1,107 @@
+package io.stowage.system.standalone;
+
+import io.stowage.client.SessionContext;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.codecs.Role;
+import io.stowage.faults.FreePorts;
+import io.stowage.system.fixture.Program;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.system.fixture.SettableClock;
+import io.stowage.system.fixture.SmallServer;
+import io.stowage.system.load.FaultClients;
+import io.stowage.tools.Stowage;
+import io.stowage.tools.demo.FaultedFleet;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Consumer;
+
+/**
+ * A server under a fleet's load whose clock is set, again and again, while it runs; in the end it is killed, and started with a clock that is a day behind.
+ * It must serve on in one process, take no chunk that speaks for silent, and count in the end what the extent managers' tables say.
+ */
+public final class ServerClockSteps {
+    private static final int CHUNKS = 12;
+    private static final int EMS = 3;
+    private static final int ANSWERS_MIN = 50;
+    private static final int ANSWERS_MAX = 300;
+
+    private final Path directory;
+    private final SettableClock clock;
+    private final Random random;
+    private final Consumer<String> progress;
+    private final int port = FreePorts.inARow(2);
+
+    public ServerClockSteps(
+            final Path directory, final SettableClock clock, final long seed, final Consumer<String> progress) {
+        this.directory = directory;
+        this.clock = clock;
+        random = new Random(seed);
+        this.progress = progress;
+    }
+
+    /** Requests that were answered. */
+    public long run(final int steps) {
+        ServerProcess server = start();
+        try (FaultClients clients = new FaultClients();
+                FaultedFleet fleet = new FaultedFleet(CHUNKS, EMS, random.nextLong(), role -> session(clients, role))) {
+            for (int step = 1; step <= steps; step++) {
+                work(fleet);
+                final Duration ahead = clock.step(random);
+                work(fleet);
+                fleet.check();
+                requireAllHealthy(clients);
+                if (!server.isAlive()) {
+                    throw new AssertionError("the server ended after its clock was set: " + server.output());
+                }
+                progress.accept("step " + step + ": clock ahead by " + ahead + ", " + fleet.answers() + " answered");
+            }
+            server.kill();
+            server.awaitExit();
+            clock.set(Duration.ofDays(-1));
+            server = start();
+            work(fleet);
+            fleet.settle();
+            requireAllHealthy(clients);
+            return fleet.answers();
+        } finally {
+            server.close();
+        }
+    }
+
+    private ServerProcess start() {
+        final List<String> arguments =
+                new ArrayList<>(List.of("serve", "--dir", directory.toString(), "--port", Integer.toString(port)));
+        arguments.addAll(SmallServer.settings());
+        final ServerProcess server = ServerProcess.start(
+                clock.prefix(),
+                List.of(),
+                Program.present(),
+                Stowage.class.getName(),
+                arguments.toArray(String[]::new));
+        SmallServer.channel(server);
+        return server;
+    }
+
+    private SessionContext session(final FaultClients clients, final Role role) {
+        return clients.session("aeron:udp?endpoint=localhost:" + port, role);
+    }
+
+    private void work(final FaultedFleet fleet) {
+        final long enough = fleet.answers() + random.nextInt(ANSWERS_MIN, ANSWERS_MAX);
+        fleet.work("requests are not answered", () -> fleet.answers() >= enough);
+    }
+
+    private void requireAllHealthy(final FaultClients clients) {
+        try (BlockingOperator operator =
+                BlockingOperator.connect(session(clients, Role.OPERATOR), FaultClients.TIMEOUT_NS)) {
+            final ClusterStatus status = operator.status();
+            if (status.healthy() != CHUNKS) {
+                throw new AssertionError("chunks that speak are taken for silent: " + status);
+            }
+        }
+    }
+}

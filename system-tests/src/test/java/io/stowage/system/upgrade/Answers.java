@@ -1,0 +1,91 @@
+package io.stowage.system.upgrade;
+
+import io.stowage.tools.Cli;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/** Answers of a server to the queries of a scenario, and how those of another one differ. */
+record Answers(List<String> questions, List<JsonNode> replies) {
+    /**
+     * Time and log go on, the members of a cluster run at ports that are free here, and the level of the rules is that of the program unless it is held. All else is the state.
+     */
+    private static final Set<String> OF_THE_RUN = Set.of(
+            "position",
+            "time",
+            "silentMs",
+            "refusedMs",
+            "runningMs",
+            "idleMs",
+            "soonestMs",
+            "latestMs",
+            "plan",
+            "inWindow",
+            "commands",
+            "endpoint",
+            "lostAt",
+            "level",
+            "newestLevel",
+            "levelHeldBy");
+
+    static Answers of(final String questions, final String replies) {
+        final List<String> asked = questions.lines().toList();
+        final List<JsonNode> answered = replies.lines().map(Cli::parse).toList();
+        if (asked.size() != answered.size()) {
+            throw new AssertionError(asked.size() + " questions, " + answered.size() + " answers");
+        }
+        return new Answers(asked, answered);
+    }
+
+    /** The reply to a question. */
+    JsonNode to(final String question) {
+        return replies.get(questions.indexOf(question));
+    }
+
+    /**
+     * What later answers to the same questions lack, or say otherwise. They may have more fields, and more settings.
+     *
+     * @return a line each; empty where everything is still there.
+     */
+    List<String> changedIn(final Answers later, final Set<Correction> corrections) {
+        final List<String> changes = new ArrayList<>();
+        final Iterator<JsonNode> now = later.replies.iterator();
+        for (int i = 0; i < replies.size(); i++) {
+            final String query = Cli.parse(questions.get(i)).get("command").stringValue();
+            compare(query, questions.get(i), replies.get(i), now.next(), corrections, changes);
+        }
+        return changes;
+    }
+
+    private static void compare(
+            final String query,
+            final String where,
+            final JsonNode then,
+            final JsonNode now,
+            final Set<Correction> corrections,
+            final List<String> changes) {
+        if (then.isObject() && now.isObject()) {
+            for (final Map.Entry<String, JsonNode> field : then.properties()) {
+                final String name = field.getKey();
+                if (!OF_THE_RUN.contains(name) && corrections.stream().noneMatch(each -> each.isOf(query, name))) {
+                    compare(query, where + ' ' + name, field.getValue(), now.path(name), corrections, changes);
+                }
+            }
+        } else if (then.isArray()
+                && (then.size() == now.size() || (query.equals("config") && then.size() < now.size()))) {
+            for (int i = 0; i < then.size(); i++) {
+                compare(query, where + '[' + i + ']', then.get(i), now.get(i), corrections, changes);
+            }
+        } else if (!then.equals(now) && !isRaisedByRestore(where, then, now)) {
+            changes.add(where + ": then " + then + ", now " + now);
+        }
+    }
+
+    /** An unpacked recording is a copy, and starting on a copy outdates all spread reports once. */
+    private static boolean isRaisedByRestore(final String where, final JsonNode then, final JsonNode now) {
+        return where.endsWith(" safetyVersion") && now.isNumber() && now.longValue() == then.longValue() + 1;
+    }
+}

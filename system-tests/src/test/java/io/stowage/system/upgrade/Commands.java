@@ -1,0 +1,151 @@
+package io.stowage.system.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.system.fixture.Program;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.system.load.FaultClients;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What people do by the command line of one build at the server of another: an agent, reservations, listings. */
+final class Commands {
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final int CHUNKS = 3;
+    private static final int EXTENTS = 10;
+    private static final String TIMEOUT_SECONDS = "60";
+    private static final long LOOK_INTERVAL_MS = 200;
+    private static final List<List<String>> LISTS = List.of(
+            List.of("status"),
+            List.of("node", "list"),
+            List.of("chunk", "list"),
+            List.of("chunk", "space"),
+            List.of("topology", "show"),
+            List.of("pool", "list"),
+            List.of("em", "list"),
+            List.of("em", "show", "1000"),
+            List.of("config", "show"));
+
+    private final Program program;
+    private final Program server;
+    private final List<String> reach;
+    private final Path scratch;
+
+    /** Options that lead to the server come with every command. */
+    Commands(final Program program, final Program server, final List<String> reach, final Path scratch) {
+        this.program = program;
+        this.server = server;
+        this.reach = reach;
+        this.scratch = scratch;
+    }
+
+    /** Goes through all of it. */
+    void work() {
+        final List<String> agent = new ArrayList<>(List.of("agent", "--data-ip", "127.0.0.1"));
+        for (int chunk = 1; chunk <= CHUNKS; chunk++) {
+            agent.addAll(
+                    List.of("--chunk-dir", scratch.resolve("chunk-" + chunk).toString()));
+        }
+        agent.addAll(List.of("--dir", scratch.resolve("agent").toString()));
+        try (ServerProcess keepingAlive = ServerProcess.start(program, reaching(agent))) {
+            keepingAlive.await("agent of node 127.0.0.1 with " + CHUNKS + " chunks");
+            awaitHealthyChunks();
+            run("config", "set", "MIN_SPREAD", "CHUNK");
+            final Path granted = scratch.resolve("granted.json");
+            write(granted, run("alloc", "--replicas", "3", "--thick", "--count", "" + EXTENTS, "--json"));
+            assertThat(JSON.readTree(read(granted)).get("extents")).hasSize(EXTENTS);
+            LISTS.forEach(this::compare);
+            run("free", "--from", granted.toString());
+            assertThat(rows(program, List.of("chunk", "list")))
+                    .hasSize(CHUNKS)
+                    .allSatisfy(chunk ->
+                            assertThat(chunk.get("capacityAllocated").asLong()).isZero());
+            run("em", "remove", "1000", "--yes");
+            assertThat(rows(program, List.of("em", "list"))).isEmpty();
+        }
+    }
+
+    private void awaitHealthyChunks() {
+        final long deadlineNs = System.nanoTime() + FaultClients.TIMEOUT_NS;
+        List<JsonNode> chunks = List.of();
+        while (chunks.stream()
+                        .filter(chunk -> chunk.get("health").asString().equals("HEALTHY"))
+                        .count()
+                < CHUNKS) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new AssertionError("the chunks did not come up: " + chunks);
+            }
+            pause();
+            chunks = rows(program, List.of("chunk", "list"));
+        }
+    }
+
+    /** Both builds' commands show the same rows, and no field is missing in one that the released one has. */
+    private void compare(final List<String> list) {
+        final List<JsonNode> here = rows(program, list);
+        final List<JsonNode> there = rows(server, list);
+        assertThat(here).as("%s", list).isNotEmpty().hasSameSizeAs(there);
+        final boolean isReleased = !program.equals(Program.present());
+        final List<JsonNode> released = isReleased ? here : there;
+        final List<JsonNode> present = isReleased ? there : here;
+        for (int i = 0; i < released.size(); i++) {
+            final JsonNode row = present.get(i);
+            for (final Map.Entry<String, JsonNode> field : released.get(i).properties()) {
+                final JsonNode value = row.get(field.getKey());
+                assertThat(value).as("%s of %s", field.getKey(), list).isNotNull();
+                assertThat(value.getNodeType()).isEqualTo(field.getValue().getNodeType());
+            }
+        }
+    }
+
+    private List<JsonNode> rows(final Program asked, final List<String> list) {
+        final List<String> args = new ArrayList<>(list);
+        args.add("--json");
+        final JsonNode printed = JSON.readTree(ServerProcess.run(asked, reaching(args)));
+        return printed.isArray() ? List.copyOf(printed.values()) : List.of(printed);
+    }
+
+    private String run(final String... args) {
+        return ServerProcess.run(program, reaching(List.of(args)));
+    }
+
+    private String[] reaching(final List<String> args) {
+        return Stream.of(args, reach, List.of("--timeout", TIMEOUT_SECONDS))
+                .flatMap(List::stream)
+                .toArray(String[]::new);
+    }
+
+    private static void pause() {
+        try {
+            TimeUnit.MILLISECONDS.sleep(LOOK_INTERVAL_MS);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError(e);
+        }
+    }
+
+    private static void write(final Path file, final String text) {
+        try {
+            Files.writeString(file, text);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String read(final Path file) {
+        try {
+            return Files.readString(file);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.stowage.system.upgrade;
+
+import io.stowage.system.cluster.ClusterLoad;
+import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.fixture.Program;
+import io.stowage.system.load.FaultClients;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * A cluster of released members that goes over to this build and back, member by member, and in the end to this build for good, while a
+ * client keeps a ledger of what was acknowledged. A member is ended in order and started again by the other program; those that do not
+ * lead come first. After each one the cluster must hold the whole ledger, and in the end all members must have the same history.
+ */
+public final class MemberUpgrade {
+    private static final int SOME = 200;
+
+    private final MemberFleet members;
+    private final Versions versions;
+    private final Random random;
+    private final Consumer<String> progress;
+    private int restarts;
+    private long plainNs;
+    private long upgradeNs;
+
+    /** Of running members. */
+    public MemberUpgrade(
+            final MemberFleet members, final Versions versions, final long seed, final Consumer<String> progress) {
+        this.members = members;
+        this.versions = versions;
+        this.random = new Random(seed);
+        this.progress = progress;
+    }
+
+    /**
+     * What was seen.
+     *
+     * @param restarts     members that were ended and started.
+     * @param acknowledged requests; none of them was lost.
+     * @param plainNs      longest time without an answer where a leader was started again by its own program.
+     * @param upgradeNs    the same where any member was started by another one.
+     */
+    public record Counts(int restarts, long acknowledged, long plainNs, long upgradeNs) {
+        @Override
+        public String toString() {
+            return String.format(
+                    Locale.ROOT,
+                    "%d members started again; %,d requests acknowledged, lost 0; longest time without an answer %,d ms, and %,d ms"
+                            + " where a leader was started again by its own program",
+                    restarts,
+                    acknowledged,
+                    TimeUnit.NANOSECONDS.toMillis(upgradeNs),
+                    TimeUnit.NANOSECONDS.toMillis(plainNs));
+        }
+    }
+
+    /** So many times there and back, then over for good. */
+    public Counts run(final int times) {
+        final long acknowledged;
+        try (FaultClients clients = new FaultClients();
+                ClusterLoad load = new ClusterLoad(members, clients, random)) {
+            changeLeader(load);
+            for (int i = 0; i < times; i++) {
+                rollTo(versions.held(), "this build, held", load);
+                progress.accept("the level of the rules is still " + members.awaitLevel(false));
+                saveState();
+                rollTo(versions.released(), "the released program", load);
+            }
+            rollTo(versions.present(), "this build", load);
+            progress.accept("the level of the rules has risen to " + members.awaitLevel(true));
+            saveState();
+            changeLeader(load);
+            load.reconcile();
+            acknowledged = load.acknowledged();
+            members.awaitSame();
+        }
+        members.stop();
+        progress.accept(members.compareHistories());
+        versions.requireNoWayBack(members.directory(0));
+        return new Counts(restarts, acknowledged, plainNs, upgradeNs);
+    }
+
+    /** What any cluster does without an upgrade, to compare with. */
+    private void changeLeader(final ClusterLoad load) {
+        final int leader = members.awaitLeader();
+        plainNs = Math.max(plainNs, restart(leader, members.program(leader), "its own program", load));
+    }
+
+    private void rollTo(final Program program, final String name, final ClusterLoad load) {
+        final int leader = members.awaitLeader();
+        for (final int next : List.of(1, 2, 0)) {
+            final int member = (leader + next) % MemberFleet.MEMBERS;
+            upgradeNs = Math.max(upgradeNs, restart(member, program, name, load));
+        }
+    }
+
+    /** The next start has to read it, whoever wrote it. */
+    private void saveState() {
+        progress.accept(
+                members.command("cluster", "snapshot", "--dir", members.root().toString())
+                        .strip());
+    }
+
+    private long restart(final int member, final Program program, final String name, final ClusterLoad load) {
+        final boolean leads = members.awaitLeader() == member;
+        // The chunks' longest time without an answer counts from here.
+        load.awaitChunks();
+        // Its session must be open: before its first answer no time is taken.
+        load.answers(SOME);
+        final int before = load.acknowledged();
+        final CompletableFuture<Void> restarted = CompletableFuture.runAsync(() -> members.restart(member, program));
+        load.during(() -> !restarted.isDone());
+        restarted.join();
+        load.answers(SOME);
+        restarts++;
+        final long gapNs = load.longestGapNs();
+        progress.accept("member " + member + (leads ? ", which led," : "") + " was started again by " + name + ": "
+                + (load.acknowledged() - before) + " requests acknowledged meanwhile, at most "
+                + TimeUnit.NANOSECONDS.toMillis(gapNs) + " ms without an answer, and for a chunk "
+                + TimeUnit.NANOSECONDS.toMillis(load.awaitChunks()) + " ms");
+        load.reconcileAndGoOn();
+        return gapNs;
+    }
+}

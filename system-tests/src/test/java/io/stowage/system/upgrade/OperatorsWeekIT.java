@@ -1,0 +1,260 @@
+package io.stowage.system.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.system.blockstore.BlockStore;
+import io.stowage.system.blockstore.BlockStore.Daemon;
+import io.stowage.system.blockstore.BlockStoreFaults;
+import io.stowage.system.blockstore.DiskUsers;
+import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.fixture.ReleasedProgram;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.tools.Cli;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A week of work on a cluster of real processes with secrets and TLS, with an agent, the example's block store and its users writing. At each step {@code health} says what is wrong, the
+ * commands of its hints are run as they stand, and they lead back to OK. No user sees a wrong byte or an error.
+ */
+@Tag("long")
+class OperatorsWeekIT {
+    @TempDir
+    private Path scratch;
+
+    @Test
+    @Timeout(3_000)
+    void shouldLeadThroughEachStep() throws Exception {
+        BlockStoreFaults.assumePrograms();
+        try (MemberFleet fleet = MemberFleet.secure(ReleasedProgram.V0_3.build(), scratch.resolve("members"));
+                BlockStore store = overTls(fleet);
+                SecureSetup setup = new SecureSetup(fleet, scratch);
+                DiskUsers users = new DiskUsers(scratch, store, Long.getLong("tests.seed", 1))) {
+            final Week week = new Week(fleet, store, users, scratch);
+            store.order("config", "set", "RECOVER_DELAY_MS", "15s");
+            store.order("config", "set", "EM_SESSION_TIMEOUT_MS", "10s");
+            store.await(() -> store.replicas().size() == DiskUsers.EXTENTS ? "" : "not all extents are written");
+
+            week.step("upgrade from 0.3, one member at a time", setup::upgrade);
+            week.step("start an agent", setup::startAgent);
+            week.step("renew the certificates", setup::renewCertificates);
+            week.step("add a node", store::addNode);
+            week.step("replace a dead disk", week::replaceADeadDisk);
+            week.step("reboot in maintenance", week::reboot);
+            week.step("lose a node, while its extent manager is away", week::loseANode);
+            week.step("remove a node", week::removeANode);
+            week.step("rename a node", week::renameANode);
+            week.step("fill up", week::fillUp);
+            week.step("grow to five members", setup::grow);
+            week.step("rotate the CA", () -> setup.rotateCa(store));
+            week.step("restore a backup", week::restoreABackup);
+
+            users.finish();
+            store.awaitOrder();
+            store.requireSameReplicas();
+            fleet.stop();
+        }
+    }
+
+    /** Its programs list the members that will be added too, so they need no restart for them. */
+    private BlockStore overTls(final MemberFleet fleet) throws IOException {
+        fleet.awaitCaughtUp();
+        final String channel = IntStream.range(0, MemberFleet.MOST_MEMBERS)
+                .mapToObj(member -> "localhost:" + fleet.tlsPort(member))
+                .collect(Collectors.joining(",", "tls:", ""));
+        final Path ca = Files.copy(fleet.root().resolve("ca/ca.crt"), scratch.resolve(SecureSetup.STORE_CA));
+        return new BlockStore(scratch, fleet.root(), channel, channel, "128M", List.of("-DtlsCa=" + ca));
+    }
+
+    private record Week(MemberFleet fleet, BlockStore store, DiskUsers users, Path scratch) {
+        private static final Pattern COMMAND = Pattern.compile("'stowage ([^']+)'");
+
+        private interface Step {
+            void run() throws IOException;
+        }
+
+        void step(final String name, final Step step) throws Exception {
+            System.out.println("== " + name);
+            step.run();
+            store.awaitOrder();
+            store.await(() -> findings().isEmpty() ? "" : "after '" + name + "': " + findings());
+            users.requireWell();
+        }
+
+        void replaceADeadDisk() throws IOException {
+            final Daemon daemon = fullest();
+            // What a daemon finds where its disk was.
+            Files.move(daemon.directory, scratch.resolve("dead disk"));
+
+            finding("DISK_GONE", "");
+            follow(finding("CHUNK_LOST", "no segment is missing"), "chunk replace");
+
+            daemon.kill();
+            store.restart(daemon);
+        }
+
+        void reboot() {
+            final Daemon daemon = fullest();
+            final int segments = daemon.files("thin", "thick").size();
+            run("node maintenance " + daemon.node() + " on");
+            daemon.kill();
+
+            finding("MAINTENANCE", "");
+            finding("SEGMENTS_STALE", "");
+            store.restart(daemon);
+            follow(finding("NODE_MAINTENANCE", ""), "node maintenance");
+
+            store.awaitOrder();
+            assertThat(daemon.files("thin", "thick")).as("nothing has moved").hasSize(segments);
+        }
+
+        void loseANode() {
+            final Daemon daemon = fullest();
+            store.killVolumeService();
+            daemon.kill();
+            store.daemons.remove(daemon);
+
+            finding("CHUNK_SILENT", "");
+            assertThat(finding("SEGMENT_MISSING", "nothing rebuilds")
+                            .get("hint")
+                            .asString())
+                    .startsWith("start extent manager 1");
+            store.restartVolumeService();
+            follow(finding("CHUNK_LOST", "no segment is missing"), "node remove");
+        }
+
+        void removeANode() {
+            final Daemon daemon = fullest();
+
+            assertThat(run("node remove " + daemon.node() + " --yes")).contains("may be switched off now");
+
+            daemon.kill();
+            store.daemons.remove(daemon);
+        }
+
+        void renameANode() {
+            final Daemon daemon = fullest();
+            run("node rename " + daemon.node() + " gamma");
+
+            daemon.kill();
+            store.restart(daemon);
+
+            assertThat(run("node list")).contains("gamma").doesNotContain(daemon.node() + " ");
+        }
+
+        void fillUp() {
+            assertThat(store.ask("PUT", "/large/1G/thick", HttpURLConnection.HTTP_CONFLICT))
+                    .contains("add space");
+            int made = 0;
+            while (store.send("PUT", "/small" + made + "/4M/thick").statusCode() == HttpURLConnection.HTTP_OK) {
+                made++;
+            }
+
+            assertThat(finding("POOL_FULL", "").get("hint").asString()).contains("free space");
+            for (int i = 0; i < made; i++) {
+                store.ask("DELETE", "/small" + i);
+            }
+        }
+
+        /** The node that joins after the backup is not in it, and has data by the time of the restore. */
+        void restoreABackup() throws IOException {
+            final Path backup = scratch.resolve("backup");
+            final Path old = scratch.resolve("old members");
+            run("cluster backup --to " + backup);
+            store.addNode();
+            store.ask("PUT", "/later/24M/thick");
+            assertThat(store.daemons.getLast().files("thick")).isNotEmpty();
+
+            for (int member = 0; member < fleet.size() - 1; member++) {
+                fleet.process(member).kill();
+            }
+            assertThat(finding("MEMBER_SILENT", "no majority is left")
+                            .get("hint")
+                            .asString())
+                    .contains("'stowage cluster restore'");
+            fleet.process(fleet.size() - 1).kill();
+            Files.move(fleet.root(), old);
+            final List<String> restore = new ArrayList<>(List.of("cluster", "restore", "--from", backup.toString()));
+            restore.addAll(List.of(
+                    "--secrets",
+                    old.resolve("member-0/secrets").toString(),
+                    "--dir",
+                    fleet.root().toString()));
+            restore.addAll(List.of("--members", fleet.channel().substring("cluster:".length())));
+            final ServerProcess restoring = fleet.run(restore.toArray(String[]::new));
+            assertThat(restoring.awaitExit()).as("%s", restoring.output()).isZero();
+            System.out.println(String.join("\n", restoring.output()));
+            IoUtil.delete(old.toFile(), false);
+            fleet.startAll(fleet.size());
+        }
+
+        private String operator() {
+            return fleet.root().resolve("clients/operator").toString();
+        }
+
+        private Daemon fullest() {
+            return store.daemons.stream()
+                    .max(Comparator.comparingInt(
+                            each -> each.files("thin", "thick").size()))
+                    .orElseThrow();
+        }
+
+        private List<JsonNode> findings() {
+            return Cli.parse(Cli.run("health", "--json", "--dir", operator()).out())
+                    .get("findings")
+                    .valueStream()
+                    .toList();
+        }
+
+        /** Waits until health has a finding with some words in its summary. */
+        private JsonNode finding(final String code, final String words) {
+            final List<JsonNode> found = new ArrayList<>();
+            store.await(() -> {
+                final List<JsonNode> all = findings();
+                all.stream()
+                        .filter(each -> each.get("code").asString().equals(code))
+                        .filter(each -> each.get("summary").asString().contains(words))
+                        .forEach(found::add);
+                return found.isEmpty() ? "no " + code + " with '" + words + "' in " + all : "";
+            });
+            final JsonNode finding = found.getFirst();
+            System.out.println(code + ": " + finding.get("summary").asString() + "\n  -> "
+                    + finding.get("hint").asString());
+            return finding;
+        }
+
+        /** Runs the command of the hint that begins so, and answers its question with yes. */
+        private void follow(final JsonNode finding, final String choice) {
+            final List<String> commands = COMMAND.matcher(finding.get("hint").asString())
+                    .results()
+                    .map(command -> command.group(1))
+                    .filter(command -> command.startsWith(choice))
+                    .toList();
+            assertThat(commands).as("'%s' in %s", choice, finding).hasSize(1);
+            run(commands.getFirst() + (choice.endsWith("maintenance") ? "" : " --yes"));
+        }
+
+        private String run(final String command) {
+            final List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
+            words.addAll(List.of("--timeout", "60", "--dir", operator()));
+            final Cli.Result result = Cli.run(words.toArray(String[]::new));
+            System.out.println("$ stowage " + command + "\n" + result.err() + result.out());
+            assertThat(result.status()).as(result.err()).isZero();
+            return result.out();
+        }
+    }
+}

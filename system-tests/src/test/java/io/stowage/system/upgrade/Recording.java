@@ -1,0 +1,86 @@
+package io.stowage.system.upgrade;
+
+import io.stowage.tools.Cli;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import tools.jackson.databind.JsonNode;
+
+/** What {@code released/record} kept of servers of a released version: their data directories, and what they answered last. */
+record Recording(Path version, String name) {
+    private static final Path ALL = Path.of("..", "tools", "src", "test", "resources", "released");
+
+    /** The recording of this name of each released version that has one. */
+    static List<Recording> ofAllVersions(final String name) {
+        try (Stream<Path> there = Files.list(ALL)) {
+            return there.filter(version -> Files.exists(version.resolve(name).resolve("data.zip")))
+                    .sorted()
+                    .map(version -> new Recording(version, name))
+                    .toList();
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Puts the data directories where a server can use them. Only their owner may read them, as secrets have to be. */
+    void unpack(final Path target) {
+        final FileAttribute<?> file =
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(folder().resolve("data.zip")))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                final Path path = target.resolve(entry.getName()).normalize();
+                if (entry.isDirectory()) {
+                    Files.createDirectories(path);
+                } else {
+                    Files.write(Files.createFile(path, file), zip.readAllBytes());
+                }
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Scenario of queries that the version answered. */
+    String questions() {
+        return read(version.resolve("questions.jsonl"));
+    }
+
+    /** What the version answered, a line for each question. */
+    Answers answers() {
+        return Answers.of(questions(), read(folder().resolve("answers.jsonl")));
+    }
+
+    /** What {@code journal verify} of the version said of each data directory. */
+    List<JsonNode> journals() {
+        return read(folder().resolve("journal.jsonl")).lines().map(Cli::parse).toList();
+    }
+
+    /** What {@code config show --effective} of the version said. */
+    JsonNode settings() {
+        return Cli.parse(read(folder().resolve("settings.json")));
+    }
+
+    private Path folder() {
+        return version.resolve(name);
+    }
+
+    private static String read(final Path file) {
+        try {
+            return Files.readString(file);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return version.getFileName() + " " + name;
+    }
+}

@@ -1,0 +1,84 @@
+package io.stowage.system.upgrade;
+
+import io.stowage.faults.FreePorts;
+import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.fixture.Program;
+import io.stowage.system.fixture.ReleasedProgram;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.system.fixture.SmallServer;
+import io.stowage.system.load.FleetProcess;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A fleet of clients at servers of which one was released before the other: what the server counts is what the clients hold. */
+@Tag("long")
+@Timeout(1_200)
+class ReleasedClientIT {
+    private static final String SEED = "4711";
+
+    @TempDir
+    private Path scratch;
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldServeReleasedClients(final ReleasedProgram release) {
+        serve(Program.present(), FleetProcess.released(release, scratch.resolve("classes")));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldBeServedByAReleasedServer(final ReleasedProgram release) {
+        serve(release.build(), FleetProcess.present());
+    }
+
+    /** Released clients work at released members, at members of both kinds, and in the end at those of this build. */
+    @ParameterizedTest
+    @EnumSource
+    void shouldServeReleasedClientsInAClusterThatIsUpgraded(final ReleasedProgram release) {
+        final Versions versions = Versions.build(release);
+        final Program clients = FleetProcess.released(release, scratch.resolve("classes"));
+        try (MemberFleet members = new MemberFleet(versions.released(), scratch.resolve("members"))) {
+            members.awaitLeader();
+            final String secrets = members.directory(0).resolve("secrets").toString();
+            try (FleetProcess fleet = FleetProcess.start(clients, members.channel(), SEED, secrets)) {
+                final int leader = members.awaitLeader();
+                for (final int next : List.of(1, 2, 0)) {
+                    members.restart((leader + next) % MemberFleet.MEMBERS, versions.present());
+                    fleet.awaitMore();
+                }
+                System.out.println("released clients, members upgraded meanwhile: " + fleet.end());
+            }
+            members.awaitSame();
+            members.stop();
+            System.out.println(members.compareHistories());
+        }
+    }
+
+    private void serve(final Program server, final Program clients) {
+        final int port = FreePorts.inARow(1);
+        final String counts;
+        try (ServerProcess first = start(server, port);
+                FleetProcess fleet = FleetProcess.start(clients, SmallServer.channel(first), SEED)) {
+            first.kill();
+            try (ServerProcess second = start(server, port)) {
+                SmallServer.channel(second);
+                fleet.awaitMore();
+                counts = fleet.end();
+            }
+        }
+        System.out.println("over a kill -9 of the server: " + counts);
+    }
+
+    private ServerProcess start(final Program program, final int port) {
+        final List<String> args = new ArrayList<>(
+                List.of("serve", "--dir", scratch.resolve("server").toString(), "--port", Integer.toString(port)));
+        args.addAll(SmallServer.settings());
+        return ServerProcess.start(program, args.toArray(String[]::new));
+    }
+}

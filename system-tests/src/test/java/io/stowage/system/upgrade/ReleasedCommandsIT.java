@@ -1,0 +1,76 @@
+package io.stowage.system.upgrade;
+
+import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.fixture.Program;
+import io.stowage.system.fixture.ReleasedProgram;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.system.fixture.SmallServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The command line and the agent of one build at a server of another one. */
+@Tag("long")
+@Timeout(900)
+class ReleasedCommandsIT {
+    @TempDir
+    private Path scratch;
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldUseAReleasedServer(final ReleasedProgram release) {
+        useServer(Program.present(), release.build());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldServeReleasedCommands(final ReleasedProgram release) {
+        useServer(release.build(), Program.present());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldUseAReleasedCluster(final ReleasedProgram release) throws IOException {
+        useCluster(Program.present(), release.build());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldServeReleasedCommandsInACluster(final ReleasedProgram release) throws IOException {
+        useCluster(release.build(), Program.present());
+    }
+
+    private void useServer(final Program commands, final Program server) {
+        final List<String> args = new ArrayList<>(
+                List.of("serve", "--dir", scratch.resolve("server").toString(), "--port", "0"));
+        args.addAll(SmallServer.settings());
+        try (ServerProcess process = ServerProcess.start(server, args.toArray(String[]::new))) {
+            final String channel = SmallServer.channel(process);
+            final String endpoint = channel.substring(channel.indexOf('=') + 1);
+            new Commands(commands, server, List.of("--connect", endpoint), scratch).work();
+        }
+    }
+
+    private void useCluster(final Program commands, final Program server) throws IOException {
+        try (MemberFleet members = new MemberFleet(server, Files.createDirectory(scratch.resolve("members")))) {
+            members.awaitLeader();
+            // Clients get no secrets of single members, which 0.1 does not know.
+            final Path ofClients = Files.copy(members.directory(0).resolve("secrets"), scratch.resolve("secrets"));
+            Files.write(
+                    ofClients,
+                    Files.readAllLines(ofClients).stream()
+                            .filter(line -> !line.startsWith("MEMBER-"))
+                            .toList());
+            final String secrets = ofClients.toString();
+            final List<String> reach = List.of("--connect", members.channel(), "--secrets", secrets);
+            new Commands(commands, server, reach, scratch).work();
+        }
+    }
+}

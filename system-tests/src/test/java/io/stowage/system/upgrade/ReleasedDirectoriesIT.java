@@ -1,0 +1,141 @@
+package io.stowage.system.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.tools.Cli;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+
+/** Whoever has a data directory that a released version wrote opens it with this one, and finds everything. */
+@Timeout(600)
+@Tag("sized")
+@Tag("slow")
+class ReleasedDirectoriesIT {
+    /** A chunk keeps alive; a copy that ran under the old version ends; an extent manager takes more, and reports. */
+    private static final String MORE = """
+            {"command":"keepAlive","chunk":1,"incarnation":9000000000001,"fence":"none",\
+            "tiers":{"CAPACITY":{"total":274877906944,"thinUsed":{"NORMAL":4194304}},"PERFORMANCE":{"total":34359738368}}}
+            {"expect":{"result":"OK","health":"HEALTHY"}}
+            {"command":"spaceDelta","em":2,"incarnation":7,"version":3,"rows":[{"chunk":2,"tier":"CAPACITY",\
+            "provision":"THICK","segments":1,"bytes":268435456,"rxSegments":-1,"rxBytes":-268435456}]}
+            {"expect":{"result":"OK"}}
+            {"command":"reserveForAllocation","em":5,"incarnation":1,"version":8,\
+            "items":[{"tier":"CAPACITY","provision":"THICK","replicas":1,"extents":3}]}
+            {"expect":{"result":"OK"}}
+            {"command":"reportSpace","em":5,"version":8,"rows":[]}
+            {"expect":{"result":"OK"}}
+            """;
+
+    private static final String TAKEN = "{\"command\":\"reservations\",\"em\":5}";
+
+    private static final boolean IS_LONG = Boolean.getBoolean("tests.long");
+
+    @TempDir
+    private Path scratch;
+
+    private static List<Arguments> recordings() {
+        return IS_LONG ? opened("stopped", "killed", "demo", "cluster") : opened("killed", "cluster");
+    }
+
+    private static List<Recording> journals() {
+        return Stream.of("stopped", "killed", "demo", "cluster")
+                .flatMap(name -> Recording.ofAllVersions(name).stream())
+                .toList();
+    }
+
+    private static List<Arguments> backups() {
+        return opened("backup");
+    }
+
+    private static List<Arguments> opened(final String... names) {
+        return Stream.of(names)
+                .flatMap(name -> Recording.ofAllVersions(name).stream())
+                .flatMap(recording -> Stream.of(Opening.values())
+                        .filter(opening -> IS_LONG || opening == Opening.AUTO)
+                        .map(opening -> Arguments.of(recording, opening)))
+                .toList();
+    }
+
+    @ParameterizedTest(name = "{0}, upgrade.level {1}")
+    @MethodSource("recordings")
+    void shouldFindWhatAReleasedVersionWroteAndGoOn(final Recording recording, final Opening opening) {
+        // given
+        recording.unpack(scratch);
+        final Answers acknowledged;
+        try (Servers servers = new Servers(scratch, opening)) {
+            final Answers found = servers.ask(recording.questions());
+            assertThat(recording.answers().changedIn(found, Correction.of(recording, opening)))
+                    .isEmpty();
+
+            // when
+            servers.run(MORE);
+            acknowledged = servers.ask(recording.questions());
+            servers.kill();
+        }
+
+        // then
+        assertThat(acknowledged.to(TAKEN).get("rows"))
+                .singleElement()
+                .satisfies(row -> assertThat(row.get("segments").intValue()).isEqualTo(3));
+        try (Servers servers = new Servers(scratch, opening)) {
+            assertThat(acknowledged.changedIn(servers.ask(recording.questions()), Set.of()))
+                    .isEmpty();
+            servers.stop();
+        }
+        for (final Path directory : Servers.directories(scratch)) {
+            verify(directory);
+        }
+    }
+
+    /** As the manual says it: configuration and secrets stay, and each member gets the same backup in place of its state. */
+    @ParameterizedTest(name = "{0}, upgrade.level {1}")
+    @MethodSource("backups")
+    void shouldGoOnFromABackupOfAReleasedCluster(final Recording backup, final Opening opening) {
+        new Recording(backup.version(), "cluster").unpack(scratch);
+        for (final Path member : Servers.directories(scratch)) {
+            for (final String state : List.of("cluster", "archive", "journal", "snapshots")) {
+                IoUtil.delete(member.resolve(state).toFile(), false);
+            }
+            backup.unpack(member);
+        }
+
+        try (Servers servers = new Servers(scratch, opening)) {
+            assertThat(backup.answers().changedIn(servers.ask(backup.questions()), Correction.of(backup, opening)))
+                    .isEmpty();
+            servers.run(MORE);
+        }
+    }
+
+    /** Replayed by the rules that wrote them, journals give the state of then, and so do snapshots. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("journals")
+    void shouldReplayWhatAReleasedVersionWrote(final Recording recording) {
+        recording.unpack(scratch);
+        final List<Path> directories = Servers.directories(scratch);
+        for (int i = 0; i < directories.size(); i++) {
+            final JsonNode then = recording.journals().get(i);
+            final JsonNode now = verify(directories.get(i));
+            assertThat(now.get("commands")).isEqualTo(then.get("commands"));
+            assertThat(now.get("lastPosition")).isEqualTo(then.get("lastPosition"));
+            assertThat(now.get("snapshots")).isEqualTo(then.get("snapshots"));
+            assertThat(now.get("stateHash")).isEqualTo(then.get("stateHash"));
+        }
+    }
+
+    private static JsonNode verify(final Path directory) {
+        final JsonNode verified =
+                Cli.run("journal", "verify", "--json", directory.toString()).json();
+        assertThat(verified.get("ok").booleanValue()).as(verified.toString()).isTrue();
+        return verified;
+    }
+}

@@ -1,0 +1,120 @@
+package io.stowage.system.upgrade;
+
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.faults.FreePorts;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.tools.Cli;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import tools.jackson.databind.JsonNode;
+
+/** The program of now on the data directories of a recording: a server that stands alone, or all members of a cluster. */
+final class Servers implements AutoCloseable {
+    private static final int MEMBERS = 3;
+    private static final int PORTS_APART = 10;
+    private static final long MORE_THAN_A_TICK_MS = 1_900;
+
+    private final List<Path> directories;
+    private final List<ServerProcess> processes = new ArrayList<>();
+    private final String address;
+
+    /**
+     * Starts them. The members of a cluster are found at other ports than then: which ports are free here, nobody knew when they
+     * were recorded, and no log and no snapshot names them.
+     */
+    Servers(final Path root, final Opening opening) {
+        directories = directories(root);
+        final List<String> options = new ArrayList<>(opening.options());
+        if (directories.size() == 1) {
+            address = "ipc";
+        } else {
+            final int port = FreePorts.inARow(PORTS_APART * MEMBERS);
+            final String members = IntStream.range(0, MEMBERS)
+                    .mapToObj(member -> member + "=localhost:" + (port + PORTS_APART * member))
+                    .collect(Collectors.joining(","));
+            options.addAll(List.of("-D", "cluster.members=" + members, "-D", "cluster.election-timeout=3s"));
+            address = "cluster:" + members;
+        }
+        for (final Path directory : directories) {
+            final List<String> command = new ArrayList<>(List.of("serve", "--dir", directory.toString()));
+            command.addAll(options);
+            processes.add(ServerProcess.start(command.toArray(String[]::new)));
+        }
+        processes.forEach(process -> process.await(" cluster "));
+        if (opening == Opening.AUTO) {
+            awaitNewestLevel();
+        }
+    }
+
+    /** Data directories of a recording: its folder, or those of the members in it. */
+    static List<Path> directories(final Path root) {
+        final List<Path> members = IntStream.range(0, MEMBERS)
+                .mapToObj(member -> root.resolve("member-" + member))
+                .toList();
+        return Files.exists(members.getFirst()) ? members : List.of(root);
+    }
+
+    /** Runs a scenario of queries. */
+    Answers ask(final String questions) {
+        return Answers.of(questions, run(questions));
+    }
+
+    /** Members raise the level once all have agreed, which may be long after they answer. The modes follow at the next tick. */
+    private void awaitNewestLevel() {
+        final long raisedMs =
+                awaitStatus("level", RulesLevel.NEWEST).get("time").longValue();
+        // A server raises the level during startup, which may be seconds before it begins to count towards a tick.
+        final long servingMs = awaitStatus("time", raisedMs + 1).get("time").longValue();
+        awaitStatus("time", servingMs + MORE_THAN_A_TICK_MS);
+    }
+
+    private JsonNode awaitStatus(final String field, final long least) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.LIMIT_SECONDS);
+        while (System.nanoTime() - deadlineNs < 0) {
+            final JsonNode status = Cli.parse(run("{\"command\":\"status\"}\n"));
+            if (status.get(field).longValue() >= least) {
+                return status;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
+        }
+        throw new AssertionError("the " + field + " has not reached " + least);
+    }
+
+    /** Runs a scenario; returns when all its commands are acknowledged. */
+    String run(final String scenario) {
+        return Cli.answering(
+                        scenario,
+                        "scenario",
+                        "-",
+                        "--dir",
+                        directories.getFirst().toString(),
+                        "--connect",
+                        address,
+                        "--timeout",
+                        Long.toString(ServerProcess.LIMIT_SECONDS))
+                .text();
+    }
+
+    /** SIGKILL to all of them. */
+    void kill() {
+        processes.forEach(ServerProcess::kill);
+    }
+
+    /** SIGTERM to all of them; returns when they have ended in order. */
+    void stop() {
+        processes.forEach(ServerProcess::terminate);
+        processes.forEach(ServerProcess::awaitExit);
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(processes);
+    }
+}

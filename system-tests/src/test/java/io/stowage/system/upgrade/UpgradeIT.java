@@ -1,0 +1,140 @@
+package io.stowage.system.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.fixture.Program;
+import io.stowage.system.fixture.ReleasedProgram;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.system.standalone.Fault;
+import io.stowage.system.standalone.FaultCounts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What a released program wrote is gone on with by this build, and as long as that is held, the other way round. */
+@Tag("long")
+@Timeout(1_800)
+class UpgradeIT {
+    private static final int KILLS = Integer.getInteger("tests.faults.upgrade-kills", 8);
+    /** Far beyond any change of a leader, on any machine. */
+    private static final long INTERRUPTION_NS = TimeUnit.SECONDS.toNanos(60);
+
+    @TempDir
+    private Path scratch;
+
+    @BeforeAll
+    static void build() {
+        for (final ReleasedProgram release : ReleasedProgram.values()) {
+            release.build();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldGoOnWithWhatAKilledReleasedServerLeftAndBack(final ReleasedProgram release) {
+        final long seed = seed();
+        final FaultCounts counts;
+        try (Fault kill = Fault.kill(scratch.resolve("server"))) {
+            counts = ServerUpgrade.run(kill, Versions.build(release), KILLS, seed, System.out::println);
+        }
+
+        System.out.println("kill -9, and on with the other program: " + counts);
+        assertThat(counts.strikes()).isEqualTo(KILLS);
+        assertThat(counts.acknowledged()).isGreaterThan(KILLS);
+        assertThat(counts.startsFromSnapshot()).isPositive();
+        assertThat(counts.leftOut()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldRollAClusterOfReleasedMembersThereAndBackUnderLoad(final ReleasedProgram release) {
+        final long seed = seed();
+        final Versions versions = Versions.build(release);
+        final MemberUpgrade.Counts counts;
+        try (MemberFleet members = new MemberFleet(versions.released(), scratch)) {
+            counts = new MemberUpgrade(members, versions, seed, System.out::println).run(1);
+        }
+
+        System.out.println("rolled: " + counts);
+        assertThat(counts.acknowledged()).isPositive();
+        assertThat(counts.upgradeNs()).isLessThan(INTERRUPTION_NS);
+    }
+
+    /** The steps of docs/operating/upgrade.md for one server, with the setting in its file. */
+    @ParameterizedTest
+    @EnumSource
+    void shouldGoThereAndBackByTheStepsOfThePage(final ReleasedProgram release) throws IOException {
+        final Program released = release.build();
+        final Program present = Program.present();
+        final Path directory = scratch.resolve("server");
+        final Path copy = scratch.resolve("copy");
+        final Path configuration = directory.resolve("stowage.conf");
+        ServerProcess.run(released, "init", "--dir", directory.toString());
+        serve(released, directory, () -> set(released, directory, 7));
+
+        // 1. and 2.
+        copy(directory, copy);
+        final String before = Files.readString(configuration);
+        Files.writeString(configuration, before + "upgrade.level = hold\n");
+        serve(present, directory, () -> {
+            assertThat(ServerProcess.run(present, "status", "--dir", directory.toString()))
+                    .contains("held by upgrade.level = hold");
+            set(present, directory, 8);
+        });
+
+        // 3., and back
+        Files.writeString(configuration, before);
+        serve(released, directory, () -> requireSet(released, directory, 8));
+
+        // 4.
+        serve(present, directory, () -> requireSet(present, directory, 8));
+        new Versions(released, present, present).requireNoWayBack(directory);
+
+        // Back after the level has risen
+        serve(released, copy, () -> requireSet(released, copy, 7));
+    }
+
+    private static void serve(final Program program, final Path directory, final Runnable meanwhile) {
+        try (ServerProcess server =
+                ServerProcess.start(program, "serve", "--dir", directory.toString(), "--port", "0")) {
+            server.await("serving cluster ");
+            meanwhile.run();
+            server.terminate();
+            server.awaitExit();
+        }
+    }
+
+    private static void set(final Program program, final Path directory, final int limit) {
+        ServerProcess.run(
+                program, "config", "set", "ELEVATE_LIMIT", Integer.toString(limit), "--dir", directory.toString());
+    }
+
+    private static void requireSet(final Program program, final Path directory, final int limit) {
+        assertThat(ServerProcess.run(program, "config", "show", "--dir", directory.toString()))
+                .containsPattern("ELEVATE_LIMIT +" + limit + " ");
+    }
+
+    private static void copy(final Path from, final Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (final Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+    }
+
+    private static long seed() {
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
+        System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
+        return seed;
+    }
+}

@@ -1,0 +1,386 @@
+package io.stowage.tools.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.HoldingRow;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.Role;
+import io.stowage.common.status.HealthText;
+import io.stowage.common.status.Recovery;
+import io.stowage.common.text.Look;
+import io.stowage.engine.Limits;
+import io.stowage.scenario.EngineTarget;
+import io.stowage.scenario.ScenarioRunner;
+import io.stowage.server.health.Diagnosis;
+import io.stowage.server.health.Finding;
+import io.stowage.server.health.HealthCode;
+import io.stowage.server.health.Level;
+import io.stowage.server.health.Observation;
+import io.stowage.tools.Cli;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** An engine is brought into every state of a chunk, its node and its extent manager: only the good ones end in OK. */
+class AllStatesTest {
+    private static final long MIB = 1 << 20;
+    private static final long TIB = 1L << 40;
+    private static final int EM = 21;
+
+    /** Has the segment, or the reservation, on chunk 1. */
+    enum Manager {
+        NONE,
+        HEARD,
+        SILENT,
+        SILENT_AND_EMPTY,
+        BY_HAND
+    }
+
+    @Test
+    void shouldEndInOkOnlyWhereAllIsWell() {
+        for (final Health health : EnumSet.complementOf(EnumSet.of(Health.SBE_UNKNOWN, Health.NULL_VAL))) {
+            for (final Isolation isolation :
+                    EnumSet.complementOf(EnumSet.of(Isolation.SBE_UNKNOWN, Isolation.NULL_VAL))) {
+                for (final AdminState admin : EnumSet.complementOf(
+                        EnumSet.of(AdminState.SBE_UNKNOWN, AdminState.NULL_VAL, AdminState.REMOVED))) {
+                    for (final Manager manager : Manager.values()) {
+                        // Nothing can be reserved on a chunk that was never heard.
+                        if (health != Health.INITIALIZING || manager != Manager.BY_HAND) {
+                            check(health, isolation, admin, manager);
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    private static void check(
+            final Health health, final Isolation isolation, final AdminState admin, final Manager manager) {
+        try (Site site = new Site(6, TIB, health != Health.INITIALIZING).with(health, isolation, admin, manager)) {
+            final ChunkRow chunk = site.queries.chunks().getFirst();
+            assertThat(List.<Object>of(chunk.health(), chunk.isolation(), chunk.adminState()))
+                    .containsExactly(health, isolation, admin);
+
+            final Diagnosis diagnosis = site.diagnosis();
+            assertThat(diagnosis.findings())
+                    .as("%s, %s, %s, extent manager %s", health, isolation, admin, manager)
+                    .extracting(Finding::code)
+                    .containsExactlyInAnyOrderElementsOf(expected(health, isolation, admin, manager));
+            assertThat(diagnosis.level() == Level.OK)
+                    .isEqualTo(health == Health.HEALTHY
+                            && isolation == Isolation.NONE
+                            && admin == AdminState.IN_USE
+                            && manager != Manager.SILENT);
+            final String recovery = site.recovery();
+            for (final Finding finding : diagnosis.findings()) {
+                assertThat(finding.hint()).doesNotContainPattern("\\b(CHUNK|NODE|EM)\\b");
+                assertThat(recovery).contains(finding.code().name());
+                assertThat(site.health()).containsOnlyOnce(" " + finding.text());
+            }
+        }
+    }
+
+    private static Set<HealthCode> expected(
+            final Health health, final Isolation isolation, final AdminState admin, final Manager manager) {
+        final Set<HealthCode> codes = EnumSet.noneOf(HealthCode.class);
+        final boolean hasSegment = manager == Manager.HEARD || manager == Manager.SILENT;
+        switch (health) {
+            case INITIALIZING -> codes.add(HealthCode.CHUNK_UNHEARD);
+            case WARNING -> codes.add(HealthCode.CHUNK_FAULTY);
+            case DISCONNECTED ->
+                codes.add(isolation == Isolation.MAINTENANCE ? HealthCode.MAINTENANCE : HealthCode.CHUNK_SILENT);
+            case LOST -> codes.add(HealthCode.CHUNK_LOST);
+            default -> {}
+        }
+        if (isolation == Isolation.MAINTENANCE && health != Health.DISCONNECTED) {
+            codes.add(HealthCode.NODE_MAINTENANCE);
+        }
+        if (isolation == Isolation.SUBHEALTH && admin == AdminState.IN_USE) {
+            codes.add(HealthCode.CHUNK_ISOLATED);
+        }
+        if (admin == AdminState.REMOVING && !hasSegment && manager != Manager.BY_HAND) {
+            codes.add(HealthCode.CHUNK_EMPTIED);
+        } else if (admin == AdminState.REMOVING && health != Health.LOST) {
+            codes.add(HealthCode.REMOVAL_STUCK);
+        }
+        if (health == Health.LOST && hasSegment) {
+            codes.add(HealthCode.SEGMENT_MISSING);
+        }
+        if (manager == Manager.SILENT) {
+            codes.add(HealthCode.EM_SILENT);
+        }
+        return codes;
+    }
+
+    @Test
+    void shouldLeadFromALostSegmentWithoutItsManagerToTheLastStep() {
+        try (Site site = new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, Manager.SILENT)) {
+            assertThat(site.recovery())
+                    .startsWith(
+                            "missing   1 segment; extent manager 21 has been unresponsive for 40 s, so nothing rebuilds it\n");
+            assertThat(site.health())
+                    .contains("CHUNK_LOST: 1 chunk lost: 1 segment not rebuilt yet", "-> start it;")
+                    .doesNotContain("stowage node remove");
+
+            site.run("{'command':'emHeartbeat','em':21}");
+            assertThat(site.recovery())
+                    .startsWith("missing   1 segment; no extent manager has reported that it is rebuilding it\n")
+                    .contains("time left not known until an extent manager starts rebuilding");
+
+            site.run("{'command':'emHeartbeat','em':21,'missingAtRisk':1,'missingOneLeft':0,'missingMoreLeft':0,"
+                    + "'waitingForSlot':0,'waitingForSpace':0,'slotsNeeded':2}");
+            assertThat(site.recovery()).startsWith("missing   1 segment: 1 of extents with no redundancy left\n");
+
+            site.report(2, 2);
+            site.run("{'command':'emHeartbeat','em':21,'missingAtRisk':0,'missingOneLeft':0,'missingMoreLeft':0,"
+                    + "'waitingForSlot':0,'waitingForSpace':0,'slotsNeeded':0}");
+            assertThat(site.recovery()).startsWith("missing   nothing\n");
+            assertThat(site.health())
+                    .startsWith("WARN CHUNK_LOST: 1 chunk lost: no segment is missing")
+                    .contains("'stowage node remove n1'");
+        }
+    }
+
+    @Test
+    void shouldNameWhoReservedOnALostChunkByHand() {
+        try (Site site = new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, Manager.BY_HAND)) {
+            assertThat(site.health()).contains("256 MiB still reserved there", "'stowage em remove 21'");
+        }
+    }
+
+    @Test
+    void shouldTellARemovalThatMovesFromOneThatDoesNot() {
+        try (Site site = new Site(6, TIB).with(Health.HEALTHY, Isolation.NONE, AdminState.REMOVING, Manager.HEARD)) {
+            assertThat(site.health())
+                    .contains("1 chunk being removed: 1 segment left; extent manager 21 is not copying");
+
+            site.run("{'command':'reserveForReposition','em':21,'version':2,'kind':'MIGRATE','takesSlots':true,'items':"
+                    + "[{'tier':'CAPACITY','provision':'THICK','replicas':1,'sources':[1],'replace':1}]}");
+            assertThat(site.health()).startsWith("WARN CHUNK_REMOVING: 1 chunk being removed: 1 segment left\n");
+        }
+    }
+
+    @Test
+    void shouldShowAnUnresponsiveExtentManagerAndItsConsequencesAsOneItem() {
+        try (Site site = new Site(6, TIB).with(Health.HEALTHY, Isolation.NONE, AdminState.REMOVING, Manager.SILENT)) {
+            assertThat(site.health().lines().filter(line -> !line.startsWith(" ")))
+                    .singleElement()
+                    .asString()
+                    .startsWith("WARN EM_SILENT");
+            assertThat(site.health()).contains("\n    causes REMOVAL_STUCK: ").doesNotContain("cancel-removal");
+            assertThat(HealthText.of(site.diagnosis(), Integer.MAX_VALUE, false))
+                    .contains("cancel-removal");
+            assertThat(site.recovery()).contains("(causes REMOVAL_STUCK)").doesNotContain("REMOVAL_STUCK:");
+            assertThat(String.valueOf(site.diagnosis().page().get("findings")))
+                    .contains("code=REMOVAL_STUCK", "code=EM_SILENT");
+
+            site.run("{'command':'emHeartbeat','em':21}");
+            assertThat(site.health()).startsWith("WARN REMOVAL_STUCK");
+        }
+    }
+
+    @Test
+    void shouldGroupMissingSegmentsOnlyUnderWhatExplainsAllOfThem() {
+        try (Site site = new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, Manager.HEARD)) {
+            assertThat(site.health()).startsWith("WARN CHUNK_LOST").contains("causes SEGMENT_MISSING");
+
+            site.run("{'command':'emHeartbeat','em':21,'missingAtRisk':0,'missingOneLeft':2,'missingMoreLeft':0,"
+                    + "'waitingForSlot':0,'waitingForSpace':0,'slotsNeeded':4}");
+            assertThat(site.health()).contains("WARN SEGMENT_MISSING").doesNotContain("causes");
+        }
+    }
+
+    /** So many rows that the engine looks up those of the two chunks, instead of walking all. */
+    @Test
+    void shouldCountAmongManyRows() {
+        try (Site site = new Site(20, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, Manager.HEARD)) {
+            site.report(2, IntStream.rangeClosed(1, 20).toArray());
+            site.run("{'command':'removeChunk','chunk':2}");
+
+            assertThat(site.queries.holdings()).containsExactly(new HoldingRow(EM, true, 20 * 256 * MIB, 1, 1, 0));
+        }
+    }
+
+    @Test
+    void shouldSayThatNoExtentFits() {
+        try (Site site = new Site(4, 260 * MIB)) {
+            assertThat(site.health())
+                    .startsWith(
+                            "ERROR CHUNK_TOO_SMALL: 4 chunks in which no extent of 256 MiB fits: new data is refused")
+                    .contains("chunk 1 (n1:10201): 260 MiB, of which new data leaves 5.0 % free")
+                    .doesNotContain("POOL_FULL");
+
+            site.run("{'command':'setConfig','key':'EXTENT_BYTES','value':33554432}");
+            assertThat(site.health()).isEqualTo("OK");
+
+            site.keepAlive(1, 0, false);
+            assertThat(site.health())
+                    .startsWith("WARN CHUNK_TOO_SMALL: 1 chunk")
+                    .contains("offers no space");
+        }
+    }
+
+    @Test
+    void shouldCallAPoolFullWhoseRoomIsInPiecesSmallerThanAnExtent() {
+        try (Site site =
+                new Site(6, 500 * MIB).with(Health.HEALTHY, Isolation.NONE, AdminState.IN_USE, Manager.HEARD)) {
+            site.report(2, 1, 2, 3, 4, 5, 6);
+
+            assertThat(site.health()).startsWith("ERROR POOL_FULL").contains("too few nodes have space for an extent");
+        }
+    }
+
+    @Test
+    void shouldNotAskToFreeSpaceWhereTheChunksAreOnlyAway() {
+        try (Site site = new Site(5, TIB)) {
+            site.run("{'command':'connectEm','em':21,'incarnation':1}");
+            site.run(
+                    "{'command':'reserveForAllocation','em':21,'version':1,'items':[{'tier':'CAPACITY','provision':'THICK','replicas':3}]}");
+            for (int node = 1; node <= 3; node++) {
+                site.run("{'command':'maintenance','node':%d,'on':true}".formatted(node));
+            }
+
+            assertThat(site.diagnosis().findings())
+                    .filteredOn(finding -> finding.code() == HealthCode.POOL_FULL)
+                    .singleElement()
+                    .satisfies(
+                            finding -> assertThat(finding.summary()).endsWith("too many of its chunks are unavailable"))
+                    .satisfies(finding -> assertThat(finding.hint()).startsWith("the disks are not full: bring back"));
+        }
+    }
+
+    /** Nodes of one chunk each, on an engine in this thread. */
+    static final class Site implements AutoCloseable {
+        private final EngineTarget engine = new EngineTarget(new Limits(32, 32, 2, 64, 4, 64, 64, 64), false);
+        private final ScenarioRunner runner = new ScenarioRunner(engine);
+        final BlockingQueries queries = BlockingQueries.over((frame, length) -> {
+            new CommandHeaderEncoder()
+                    .wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH)
+                    .clusterHigh(engine.clusterHigh())
+                    .clusterLow(engine.clusterLow())
+                    .role(Role.OPERATOR);
+            return engine.exchange(frame, length);
+        });
+        private final int chunks;
+        private final long bytes;
+
+        Site(final int chunks, final long bytes) {
+            this(chunks, bytes, true);
+        }
+
+        Site(final int chunks, final long bytes, final boolean isFirstHeard) {
+            this.chunks = chunks;
+            this.bytes = bytes;
+            for (int id = 1; id <= chunks; id++) {
+                run("{'command':'registerNode','name':'n%d','dataIp':'10.0.0.%<d','zone':'z','rack':'r%<d'}"
+                        .formatted(id));
+                run("{'command':'registerChunk','ip':'10.0.0.%d','port':10201}".formatted(id));
+                if (id > 1 || isFirstHeard) {
+                    keepAlive(id, bytes, false);
+                }
+            }
+        }
+
+        Site with(final Health health, final Isolation isolation, final AdminState admin, final Manager manager) {
+            if (manager != Manager.NONE) {
+                run("{'command':'connectEm','em':21,'incarnation':1}");
+            }
+            switch (manager) {
+                case HEARD, SILENT -> report(1, 1);
+                case SILENT_AND_EMPTY -> report(1);
+                case BY_HAND ->
+                    run("{'command':'reserveForAllocation','em':21,'version':1,'items':"
+                            + "[{'tier':'CAPACITY','provision':'THICK','replicas':1,'exclude':[2,3,4,5,6]}]}");
+                default -> {}
+            }
+            final boolean isSilent = health != Health.HEALTHY && health != Health.WARNING;
+            if (health == Health.INITIALIZING) {
+                run("{'command':'setConfig','key':'CHUNK_SESSION_TIMEOUT_MS','value':60000}");
+            }
+            for (int round = 0; round < 4; round++) {
+                runner.runLine("{\"tick\":10000,\"step\":5000}");
+                for (int id = isSilent ? 2 : 1; id <= chunks; id++) {
+                    keepAlive(id, bytes, id == 1 && health == Health.WARNING);
+                }
+            }
+            if (manager == Manager.HEARD) {
+                run("{'command':'emHeartbeat','em':21}");
+            }
+            if (health == Health.LOST) {
+                run("{'command':'declareLost','chunk':1}");
+            }
+            if (isolation != Isolation.NONE) {
+                run(
+                        isolation == Isolation.MAINTENANCE
+                                ? "{'command':'maintenance','node':1,'on':true}"
+                                : "{'command':'isolate','chunk':1,'on':true}");
+            }
+            if (admin == AdminState.REMOVING) {
+                run("{'command':'removeChunk','chunk':1}");
+            }
+            return this;
+        }
+
+        /** The reply to a line. */
+        JsonNode reply(final String line) {
+            return Cli.parse(runner.runLine(line.replace('\'', '"')));
+        }
+
+        void keepAlive(final int chunk, final long total, final boolean warning) {
+            run("{'command':'keepAlive','chunk':%d,'fence':'last','warning':%b,'tiers':{'CAPACITY':{'total':%d}}}"
+                    .formatted(chunk, warning, total));
+        }
+
+        /** One segment on each chunk. */
+        void report(final int version, final int... on) {
+            final String rows = IntStream.of(on)
+                    .mapToObj(
+                            chunk -> "{'chunk':" + chunk
+                                    + ",'tier':'CAPACITY','provision':'THICK','priority':'NORMAL','segments':1,'bytes':268435456}")
+                    .collect(Collectors.joining(","));
+            run("{'command':'reportSpace','em':21,'version':%d,'rows':[%s]}".formatted(version, rows));
+        }
+
+        /** Whatever the answer is. */
+        void ask(final String line) {
+            runner.runLine(line.replace('\'', '"'));
+        }
+
+        void run(final String command) {
+            ask(command);
+            runner.runLine("{\"expect\":{\"result\":\"OK\"}}");
+        }
+
+        /** The engine's clock is not this machine's. */
+        Diagnosis diagnosis() {
+            return new Diagnosis(Diagnosis.of(Observation.of(queries, List.of())).findings().stream()
+                    .filter(finding -> finding.code() != HealthCode.CLOCKS_DIFFER)
+                    .toList());
+        }
+
+        String health() {
+            return HealthText.of(diagnosis(), 5, false);
+        }
+
+        String recovery() {
+            return Recovery.of(queries, Observation.of(queries, List.of()))
+                    .page(diagnosis())
+                    .text(Look.PLAIN);
+        }
+
+        @Override
+        public void close() {
+            engine.close();
+        }
+    }
+}

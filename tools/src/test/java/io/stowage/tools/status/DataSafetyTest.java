@@ -1,0 +1,329 @@
+package io.stowage.tools.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.common.status.BalancePage;
+import io.stowage.common.status.Recovery;
+import io.stowage.common.status.StatusPage;
+import io.stowage.common.text.Json;
+import io.stowage.common.text.Look;
+import io.stowage.common.text.Page;
+import io.stowage.planner.WhatIf;
+import io.stowage.server.health.DataSafety;
+import io.stowage.server.health.Fleet;
+import io.stowage.server.health.Observation;
+import io.stowage.tools.Cli;
+import io.stowage.tools.em.EmCommand;
+import io.stowage.tools.pool.PoolList;
+import io.stowage.tools.rebalance.BalancePreview;
+import io.stowage.tools.status.AllStatesTest.Site;
+import io.stowage.tools.top.Rates;
+import io.stowage.tools.top.TopPage;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** What operators read about survival. Nine nodes with one chunk each stand in three racks; extent manager 21 has 300 extents of 3 replicas. */
+class DataSafetyTest {
+    private static final long GIB = 1L << 30;
+    private static final int NODES = 9;
+    private static final String REPLICAS =
+            "'chunks':{'two':300},'nodes':{'two':300},'bricks':{'two':300},'zones':{'none':300}";
+    private static final String WELL = REPLICAS + ",'racks':{'two':300}";
+    private static final String POOR = REPLICAS + ",'racks':{'none':9,'one':149,'two':142}";
+
+    private final Site site = new Site(NODES, 1000 * GIB);
+    private int version;
+
+    @BeforeEach
+    void fill() {
+        placeInRacks(3);
+        site.run("{'command':'connectEm','em':21,'incarnation':1}");
+        holds(21, 100, 100, 100, 100, 100, 100, 100, 100, 100);
+    }
+
+    @AfterEach
+    void close() {
+        site.close();
+    }
+
+    @Test
+    void shouldKeepSurvivalApartFromFreeSpace() {
+        report(WELL);
+        pass(20);
+
+        assertThat(status())
+                .contains("survives any 2 nodes or 2 racks at once (reported 20 s ago) rebuild free space suffices for")
+                .contains("6 nodes or 6 chunks, each rebuilt before the next fails")
+                .doesNotContain("can lose", "stop lock");
+        assertThat(statusJson().at("/survival/0/survives"))
+                .isEqualTo(Cli.parse("{\"chunks\":2,\"nodes\":2,\"bricks\":2,\"racks\":2,\"zones\":0}"));
+        assertThat(statusJson().at("/headroom/0/losableNodes").intValue()).isEqualTo(6);
+        assertThat(top()).contains("survives any 2 nodes or 2 racks at once", "rebuild free space suffices for");
+        assertThat(pools()).contains("SURVIVES", "2 nodes or 2 racks");
+        assertThat(site.health()).isEqualTo("OK");
+    }
+
+    @Test
+    void shouldSayWhetherPoorSpreadIsRepaired() {
+        report(POOR + ",'movesWaiting':158");
+        assertThat(status())
+                .contains(
+                        "any 2 nodes at once; no rack failure: 9 extents depend on one rack (repair waits for a stable topology;");
+        assertThat(health())
+                .startsWith("WARN SPREAD_POOR: 158 extents")
+                .contains("9 extents depend on one rack", "TOPOLOGY_STABLE_MS");
+
+        pass(310);
+        report(POOR + ",'movesWaiting':150,'movesRefused':8,'movesDone':40");
+        assertThat(health()).contains("158 extents", "; repairing", "need capacity in another failure domain");
+        assertThat(rebalance()).contains("spread repairing: 40 moves done, 150 extents waiting, 8 refused");
+        assertThat(json(BalancePage.of(site.queries))
+                        .at("/pools/0/spread/movesDone")
+                        .intValue())
+                .isEqualTo(40);
+
+        report(POOR + ",'movesRefused':8");
+        assertThat(health()).contains("8 extents", "repair is refused", "need capacity in another failure domain");
+
+        site.run("{'command':'pauseRebalance','on':true}");
+        assertThat(health()).contains("repair is paused", "stowage rebalance resume");
+    }
+
+    @Test
+    void shouldClaimNothingWithoutACurrentReport() {
+        report(WELL);
+        site.run("{'command':'moveNode','node':1,'zone':'z','rack':'r2'}");
+
+        assertThat(status()).contains("survives not known: no current report from extent manager 21 (outdated");
+        assertThat(statusJson().at("/survival/0/survives").isNull()).isTrue();
+        assertThat(statusJson().at("/spreadUnreported/0/state").stringValue()).isEqualTo("OUTDATED");
+        assertThat(health()).startsWith("WARN SPREAD_UNKNOWN").contains("extent manager 21: outdated");
+        assertThat(pools()).contains("not known");
+        assertThat(rebalance()).contains("spread not known").doesNotContain("no repair is due");
+
+        report(WELL);
+        site.run("{'command':'setConfig','key':'CHUNK_SESSION_TIMEOUT_MS','value':600000}");
+        site.ask("{'tick':60000,'step':5000}");
+        assertThat(status()).contains("not known: no current report from extent manager 21 (unresponsive)");
+        assertThat(health()).contains("WARN EM_SILENT", "causes SPREAD_UNKNOWN");
+    }
+
+    @Test
+    void shouldShowBadNewsButNoWarningBesideAnExtentManagerThatDoesNotReport() {
+        site.run("{'command':'connectEm','em':22,'incarnation':1}");
+        holds(22, 1, 1, 1);
+        report(WELL);
+        assertThat(status())
+                .contains("survives not known", "22 (does not report spread")
+                .doesNotContain("at once");
+        assertThat(site.health()).isEqualTo("OK");
+
+        report(POOR + ",'movesWaiting':158");
+        assertThat(status())
+                .contains("by the current reports, no rack failure: 9 extents depend on one rack")
+                .doesNotContain("at once");
+        assertThat(health()).contains("SPREAD_POOR: at least 158 extents");
+    }
+
+    @Test
+    void shouldFindUnreadableExtentsAndNotBlameTheFreeSpace() {
+        final String few = "{'none':5,'two':295}";
+        report(
+                "'chunks':%s,'nodes':%<s,'bricks':%<s,'racks':{'none':7,'two':293},'zones':{'none':300},'unreadable':2,'degraded':7"
+                        .formatted(few));
+
+        assertThat(health()).startsWith("ERROR DATA_UNREADABLE: 2 extents cannot be read");
+        assertThat(status())
+                .contains(
+                        "survives no failure: 2 extents cannot be read now, 3 extents depend on one chunk, 5 on one rack (7 extents degraded;")
+                .contains("rebuild free space cannot restore extents that survive no failure");
+    }
+
+    @Test
+    void shouldMentionASingleRackOnce() {
+        placeInRacks(1);
+        report(REPLICAS + ",'racks':{'none':300}");
+
+        assertThat(status())
+                .contains("survives any 2 nodes at once; the cluster has only one rack (reported")
+                .doesNotContain("depend");
+        assertThat(site.health()).isEqualTo("OK");
+    }
+
+    @Test
+    void shouldSayWhereCountingEndsAndNameChunksAndBricksThatDiffer() {
+        report(
+                "'chunks':{'more':300},'nodes':{'two':300},'bricks':{'one':300},'racks':{'one':300},'zones':{'none':300}");
+
+        assertThat(status()).contains("any 3 chunks, 2 nodes, 1 brick or 1 rack at once (3 means 3 or more;");
+    }
+
+    @Test
+    void shouldClaimNothingOfAPoolWithoutExtents() {
+        holds(21);
+
+        assertThat(status()).doesNotContain("survives");
+        assertThat(statusJson().at("/survival/0/survives").isNull()).isTrue();
+    }
+
+    @Test
+    void shouldKeepTheCountsOfAPoolWhoseChunksTakeNoData() {
+        IntStream.rangeClosed(1, NODES)
+                .forEach(node -> site.run("{'command':'maintenance','node':%d,'on':true}".formatted(node)));
+        report(POOR);
+
+        assertThat(status()).contains("9 extents depend on one rack");
+    }
+
+    @Test
+    void shouldListTheStateOfEachSpreadReport() {
+        site.run("{'command':'connectEm','em':22,'incarnation':1}");
+        report(WELL);
+        pass(10);
+
+        final Page list = EmCommand.listing(site.queries, site.queries.ems());
+        assertThat(list.text(new Look(false, 200))).contains("SPREAD REPORT", "CURRENT", "NO_DATA");
+        assertThat(json(list).at("/0/spreadReportAgeMs").longValue()).isEqualTo(10_000);
+    }
+
+    @Test
+    void shouldShowTheStopLock() {
+        holds(21);
+        site.run("{'command':'checkStop','owner':7,'durationMs':600000,'mode':'HOLD','holder':'ann','nodes':[1,4]}");
+
+        assertThat(status()).contains("stop lock held by ann for another 10 min", "keeps 2 nodes in maintenance");
+        assertThat(statusJson().at("/stopLock/leftMs").longValue()).isBetween(590_000L, 600_000L);
+    }
+
+    @Test
+    void shouldNotCallAWaitingBalanceBlocked() {
+        holds(21, 300, 300, 300);
+        pass(900, POOR + ",'movesWaiting':158");
+        assertThat(rebalance()).contains("WAITS_FOR_SPREAD: it waits until poor spread is repaired");
+        assertThat(health()).doesNotContain("BALANCE_STUCK");
+
+        pass(900, WELL + ",'rebuilds':4");
+        assertThat(rebalance())
+                .contains("WAITS_FOR_RECOVERY: it waits until the rebuilds", "BALANCE_WAITS_FOR_RECOVERY");
+        assertThat(health()).doesNotContain("BALANCE_STUCK");
+    }
+
+    @Test
+    void shouldNotPreviewARebuildThatReportsDisprove() {
+        holds(21, 300, 300, 300);
+        report(WELL);
+        assertThat(json(BalancePreview.of(site.queries, false))
+                        .at("/0/losableAfter/racks")
+                        .intValue())
+                .isPositive();
+
+        report(POOR);
+        assertThat(json(BalancePreview.of(site.queries, false))
+                        .at("/0/losableAfter/racks")
+                        .intValue())
+                .isZero();
+    }
+
+    @Test
+    void shouldWarnWhereReportsContradictWhatAPlanAssumes() {
+        report(WELL);
+        assertThat(planOfLostRack().at("/whatIf/verdict").stringValue()).doesNotContain("may lose more");
+
+        report(POOR + ",'movesWaiting':158");
+        final JsonNode plan = planOfLostRack();
+        assertThat(plan.at("/whatIf/verdict").stringValue()).contains("may lose more", "9 extents depend on one rack");
+        assertThat(plan.at("/today/0/assumedSpread"))
+                .isEqualTo(Cli.parse("{\"nodes\":9,\"racks\":3,\"zones\":1,\"contradicted\":true}"));
+        assertThat(plan.at("/today/0/losable/racks").intValue()).isZero();
+    }
+
+    private JsonNode planOfLostRack() {
+        return Cli.parse(Json.page(WhatIf.of("", "", "r1", "").answer(site.queries)));
+    }
+
+    private void placeInRacks(final int racks) {
+        IntStream.rangeClosed(1, NODES)
+                .forEach(node -> site.run("{'command':'moveNode','node':%d,'zone':'z','rack':'r%d'}"
+                        .formatted(node, 1 + (node - 1) % racks)));
+    }
+
+    /** So many segments of 1 GiB on each chunk. */
+    private void holds(final int em, final int... segments) {
+        final String rows = IntStream.range(0, segments.length)
+                .mapToObj(i -> "{'chunk':%d,'tier':'CAPACITY','provision':'THICK','segments':%d,'bytes':%d}"
+                        .formatted(i + 1, segments[i], segments[i] * GIB))
+                .collect(Collectors.joining(","));
+        site.run("{'command':'reportSpace','em':%d,'version':%d,'widths':[3],'rows':[%s]}"
+                .formatted(em, ++version, rows));
+    }
+
+    private void report(final String counts) {
+        final long safetyVersion =
+                site.reply("{'command':'chunks'}").get("safetyVersion").longValue();
+        site.run("{'command':'reportSpread','em':21,'safetyVersion':%d,'rows':[{'tier':'CAPACITY',%s}]}"
+                .formatted(safetyVersion, counts));
+    }
+
+    private void pass(final int seconds, final String counts) {
+        for (int passed = 0; passed < seconds; passed += 60) {
+            report(counts);
+            pass(60);
+        }
+    }
+
+    private void pass(final int seconds) {
+        for (int passed = 0; passed < seconds; passed += 10) {
+            site.ask("{'tick':10000,'step':5000}");
+            IntStream.rangeClosed(1, NODES).forEach(chunk -> site.keepAlive(chunk, 1000 * GIB, false));
+            site.run("{'command':'emHeartbeat','em':21,'takesMoves':true}");
+        }
+    }
+
+    private Observation seen() {
+        return Observation.of(site.queries, List.of());
+    }
+
+    private String status() {
+        return flat(StatusPage.page(site.queries, seen()).text(Look.PLAIN));
+    }
+
+    private JsonNode statusJson() {
+        return json(StatusPage.page(site.queries, seen()));
+    }
+
+    private String top() {
+        final Observation seen = seen().withFleet(site.queries);
+        return flat(new TopPage(
+                        seen,
+                        Rates.between(seen.status(), seen.status()),
+                        seen.status(),
+                        Recovery.of(site.queries, seen))
+                .text(new Look(false, 80), 24));
+    }
+
+    private String pools() {
+        return PoolList.of(Fleet.of(site.queries), site.queries.headroom(), DataSafety.of(site.queries), seen().tiers())
+                .text(new Look(false, 200));
+    }
+
+    private String rebalance() {
+        return flat(BalancePage.of(site.queries).text(Look.PLAIN));
+    }
+
+    private String health() {
+        return flat(site.health());
+    }
+
+    private static JsonNode json(final Page page) {
+        return Cli.parse(Json.page(page.json()));
+    }
+
+    private static String flat(final String text) {
+        return text.replaceAll("\\s+", " ");
+    }
+}

@@ -1,0 +1,41 @@
+package io.stowage.tools.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.common.status.StatusPage;
+import io.stowage.common.text.Look;
+import io.stowage.server.health.Observation;
+import io.stowage.tools.status.AllStatesTest.Site;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Free space as user data is never more than the engine grants. */
+class FreeSpaceTest {
+    private static final long GIB = 1L << 30;
+
+    @Test
+    void shouldShowUserDataThatIsGrantedBeforeRawBytes() {
+        try (Site site = new Site(3, 10 * GIB)) {
+            site.keepAlive(1, 100 * GIB, false);
+            assertThat(status(site))
+                    .containsSubsequence("free      9.5 GiB at 3 replicas, or 14.2 GiB at 2\n", " raw", "capacity  ");
+
+            site.run("{'command':'connectEm','em':21,'incarnation':1}");
+            site.run(
+                    "{'command':'reserveForAllocation','em':21,'version':1,'items':[{'tier':'CAPACITY','provision':'THICK','replicas':3,'extents':38}]}");
+            assertThat(status(site)).contains("free      0 B at 3 replicas");
+        }
+    }
+
+    @Test
+    void shouldPromiseNothingAtThreeReplicasOnTwoNodes() {
+        try (Site site = new Site(2, 10 * GIB)) {
+            assertThat(status(site)).contains("free      0 B at 3 replicas, or 9.5 GiB at 2\n");
+        }
+    }
+
+    private static String status(final Site site) {
+        return StatusPage.page(site.queries, Observation.of(site.queries, List.of()))
+                .text(Look.PLAIN);
+    }
+}

@@ -1,0 +1,75 @@
+package io.stowage.tools.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.server.health.Observation;
+import io.stowage.server.health.WorstLoss;
+import io.stowage.tools.status.AllStatesTest.Site;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What operators read of a cluster as {@code stowage up} leaves it: one node with three chunks, which its replicas share. */
+class MinSpreadTest {
+    private static final long TIB = 1L << 40;
+
+    private final Site site = new Site(1, TIB);
+
+    @BeforeEach
+    void oneNode() {
+        site.run("{'command':'setConfig','key':'MIN_SPREAD','value':0}");
+        addChunk(2, 1);
+        addChunk(3, 1);
+        site.run("{'command':'connectEm','em':21,'incarnation':1}");
+        site.run("{'command':'reserveForAllocation','em':21,'version':1,'items':"
+                + "[{'tier':'CAPACITY','provision':'THICK','replicas':3}]}");
+    }
+
+    @AfterEach
+    void close() {
+        site.close();
+    }
+
+    @Test
+    void shouldWarnOnceThereAreSeveralNodes() {
+        assertThat(site.health()).isEqualTo("OK");
+
+        addChunk(4, 2);
+        addChunk(5, 3);
+        assertThat(site.health().replaceAll("\\s+", " "))
+                .startsWith("WARN MIN_SPREAD_CHUNK")
+                .contains("3 nodes", "'stowage config set MIN_SPREAD NODE'");
+
+        site.run("{'command':'setConfig','key':'MIN_SPREAD','value':1}");
+        assertThat(site.health()).doesNotContain("MIN_SPREAD");
+    }
+
+    @Test
+    void shouldAskForAChunkAndNotForANode() {
+        assertThat(loss())
+                .isEqualTo(
+                        "if a chunk is lost, it can be rebuilt only on an additional chunk: extents have up to 3 segments,"
+                                + " and each needs a chunk of its own");
+    }
+
+    /** The replicas stay where they are, so the text gives the rule and claims nothing of them. */
+    @Test
+    void shouldNotClaimThatExistingReplicasAreApartOnceTheSettingHasChanged() {
+        site.run("{'command':'setConfig','key':'MIN_SPREAD','value':1}");
+
+        assertThat(loss()).endsWith("extents have up to 3 segments, and each needs a node of its own");
+    }
+
+    private String loss() {
+        final Observation seen = Observation.of(site.queries, List.of());
+        final WorstLoss loss = seen.worstLoss(seen.headroom().getFirst());
+        return Objects.requireNonNull(loss).text(false);
+    }
+
+    private void addChunk(final int chunk, final int node) {
+        site.run("{'command':'registerChunk','ip':'10.0.0.%d','port':%d}".formatted(node, 10_300 + chunk));
+        site.keepAlive(chunk, TIB, false);
+    }
+}
