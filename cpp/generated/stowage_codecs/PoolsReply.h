@@ -496,11 +496,11 @@ public:
             m_buffer = buffer;
             m_bufferLength = bufferLength;
             GroupSizeEncoding dimensions(buffer, *pos, bufferLength, actingVersion);
-            dimensions.blockLength(static_cast<std::uint16_t>(115));
+            dimensions.blockLength(static_cast<std::uint16_t>(131));
             dimensions.numInGroup(static_cast<std::uint16_t>(count));
             m_index = 0;
             m_count = count;
-            m_blockLength = 115;
+            m_blockLength = 131;
             m_actingVersion = actingVersion;
             m_initialPosition = *pos;
             m_positionPtr = pos;
@@ -514,7 +514,7 @@ public:
 
         static SBE_CONSTEXPR std::uint64_t sbeBlockLength() SBE_NOEXCEPT
         {
-            return 115;
+            return 131;
         }
 
         SBE_NODISCARD std::uint64_t sbeActingBlockLength() SBE_NOEXCEPT
@@ -1493,6 +1493,142 @@ public:
             return *this;
         }
 
+        SBE_NODISCARD static const char *capacityUsableBytesMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t capacityUsableBytesId() SBE_NOEXCEPT
+        {
+            return 15;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t capacityUsableBytesSinceVersion() SBE_NOEXCEPT
+        {
+            return 5;
+        }
+
+        SBE_NODISCARD bool capacityUsableBytesInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= capacityUsableBytesSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t capacityUsableBytesEncodingOffset() SBE_NOEXCEPT
+        {
+            return 115;
+        }
+
+        static SBE_CONSTEXPR std::uint64_t capacityUsableBytesNullValue() SBE_NOEXCEPT
+        {
+            return SBE_NULLVALUE_UINT64;
+        }
+
+        static SBE_CONSTEXPR std::uint64_t capacityUsableBytesMinValue() SBE_NOEXCEPT
+        {
+            return UINT64_C(0x0);
+        }
+
+        static SBE_CONSTEXPR std::uint64_t capacityUsableBytesMaxValue() SBE_NOEXCEPT
+        {
+            return UINT64_C(0xfffffffffffffffe);
+        }
+
+        static SBE_CONSTEXPR std::size_t capacityUsableBytesEncodingLength() SBE_NOEXCEPT
+        {
+            return 8;
+        }
+
+        SBE_NODISCARD std::uint64_t capacityUsableBytes() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 5)
+            {
+                return UINT64_C(0xffffffffffffffff);
+            }
+
+            std::uint64_t val;
+            std::memcpy(&val, m_buffer + m_offset + 115, sizeof(std::uint64_t));
+            return SBE_LITTLE_ENDIAN_ENCODE_64(val);
+        }
+
+        Rows &capacityUsableBytes(const std::uint64_t value) SBE_NOEXCEPT
+        {
+            std::uint64_t val = SBE_LITTLE_ENDIAN_ENCODE_64(value);
+            std::memcpy(m_buffer + m_offset + 115, &val, sizeof(std::uint64_t));
+            return *this;
+        }
+
+        SBE_NODISCARD static const char *performanceUsableBytesMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t performanceUsableBytesId() SBE_NOEXCEPT
+        {
+            return 16;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t performanceUsableBytesSinceVersion() SBE_NOEXCEPT
+        {
+            return 5;
+        }
+
+        SBE_NODISCARD bool performanceUsableBytesInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= performanceUsableBytesSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t performanceUsableBytesEncodingOffset() SBE_NOEXCEPT
+        {
+            return 123;
+        }
+
+        static SBE_CONSTEXPR std::uint64_t performanceUsableBytesNullValue() SBE_NOEXCEPT
+        {
+            return SBE_NULLVALUE_UINT64;
+        }
+
+        static SBE_CONSTEXPR std::uint64_t performanceUsableBytesMinValue() SBE_NOEXCEPT
+        {
+            return UINT64_C(0x0);
+        }
+
+        static SBE_CONSTEXPR std::uint64_t performanceUsableBytesMaxValue() SBE_NOEXCEPT
+        {
+            return UINT64_C(0xfffffffffffffffe);
+        }
+
+        static SBE_CONSTEXPR std::size_t performanceUsableBytesEncodingLength() SBE_NOEXCEPT
+        {
+            return 8;
+        }
+
+        SBE_NODISCARD std::uint64_t performanceUsableBytes() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 5)
+            {
+                return UINT64_C(0xffffffffffffffff);
+            }
+
+            std::uint64_t val;
+            std::memcpy(&val, m_buffer + m_offset + 123, sizeof(std::uint64_t));
+            return SBE_LITTLE_ENDIAN_ENCODE_64(val);
+        }
+
+        Rows &performanceUsableBytes(const std::uint64_t value) SBE_NOEXCEPT
+        {
+            std::uint64_t val = SBE_LITTLE_ENDIAN_ENCODE_64(value);
+            std::memcpy(m_buffer + m_offset + 123, &val, sizeof(std::uint64_t));
+            return *this;
+        }
+
         template<typename CharT, typename Traits>
         friend std::basic_ostream<CharT, Traits> & operator << (
             std::basic_ostream<CharT, Traits> &builder, Rows &writer)
@@ -1541,6 +1677,14 @@ public:
             builder << ", ";
             builder << R"("elevate": )";
             builder << '"' << writer.elevate() << '"';
+
+            builder << ", ";
+            builder << R"("capacityUsableBytes": )";
+            builder << +writer.capacityUsableBytes();
+
+            builder << ", ";
+            builder << R"("performanceUsableBytes": )";
+            builder << +writer.performanceUsableBytes();
 
             builder << '}';
 

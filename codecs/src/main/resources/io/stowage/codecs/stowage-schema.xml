@@ -1425,6 +1425,8 @@
       <field name="migrate" id="12" type="MigrateStrategy" sinceVersion="4" description="Order of moves in its CAPACITY tier. Below feature level 4 all three modes are those of the cluster"/>
       <field name="drain" id="13" type="DrainMode" sinceVersion="4" description="How hard to sink"/>
       <field name="elevate" id="14" type="BooleanType" sinceVersion="4" description="Elevating is allowed"/>
+      <field name="capacityUsableBytes" id="15" type="uint64" presence="optional" sinceVersion="5" description="The part of capacityBytes that extents can use, which the modes follow. Below feature level 5, all of it"/>
+      <field name="performanceUsableBytes" id="16" type="uint64" presence="optional" sinceVersion="5" description="The same of performanceBytes"/>
     </group>
   </sbe:message>
 
@@ -1680,6 +1682,7 @@
       <field name="spreadMissingBytes" id="31" type="uint64" presence="optional" sinceVersion="4" description="Estimate of the free space that the set's zones or racks lack to keep the spread, bytes as stored; 0: none, too few of them remain, or the drain is not feasible"/>
       <field name="feasibility" id="32" type="Feasibility" presence="optional" sinceVersion="4" description="Distinguishes a drain that cannot end from one that may; below level 4 never NOT_KNOWN"/>
       <field name="fitsBySums" id="33" type="BooleanType" presence="optional" sinceVersion="4" description="What feasible means at feature level 3: by the sums nothing is missing, rebuilds included, though the last segments may find no place"/>
+      <field name="fullestAtMostPpm" id="34" type="uint32" presence="optional" sinceVersion="5" description="Upper bound on the fill of a chunk after the drain, rebuilds and balance, parts per million; null: not known"/>
     </group>
   </sbe:message>
   <sbe:message name="DisksReply" id="269" sinceVersion="3" description="Reply to DisksQuery">

@@ -55,6 +55,7 @@ import io.stowage.engine.balance.BalanceCommands;
 import io.stowage.engine.balance.BalancePlanner;
 import io.stowage.engine.balance.Modes;
 import io.stowage.engine.balance.MoveAccounting;
+import io.stowage.engine.balance.PoolModes;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.chunk.ChunkCommands;
 import io.stowage.engine.chunk.ChunkPlaces;
@@ -156,6 +157,7 @@ final class CommandDispatcher {
     private final BalancePlanner planner;
     private final BalanceCommands balanceCommands;
     private final Modes modes;
+    private final PoolModes poolModes;
     private final SpreadCommands spreadCommands;
     private final StopCommands stopCommands;
     private final ChunkStates chunkStates;
@@ -175,6 +177,7 @@ final class CommandDispatcher {
         planner = new BalancePlanner(tables, candidates);
         balanceCommands = new BalanceCommands(tables, replies);
         modes = new Modes(tables, replies);
+        poolModes = new PoolModes(tables, candidates);
         final Settlement settlement = new Settlement(tables.chunkSpace, accounting, moves);
         readiness = new Readiness(tables, replies);
         widths = new ExtentWidths(tables);
@@ -303,7 +306,7 @@ final class CommandDispatcher {
                     slotExpiry.onTick(command);
                     diskWatch.onTick(command.timestampMs(), lastTickMs);
                     planner.onTick(command);
-                    modes.onTick(command);
+                    modes.onTick(command, poolModes);
                 }
                 if (tables.cluster.level() >= RulesLevel.V0_4) {
                     quotas.enforceElevateLimit(command);

@@ -101,13 +101,16 @@ class TieringTest {
     @Test
     void shouldNotCountTheFreeSpaceOfAChunkThatIsBeingRemoved() {
         fixture.hold(69, 0);
-        fixture.registerNode("10.0.0.7", "n7", "z", "r7");
-        fixture.registerChunk("10.0.0.7", 10_000);
-        fixture.keepAlive(7, 0);
+        for (int id = 7; id <= 8; id++) {
+            fixture.registerNode("10.0.0." + id, "n" + id, "z", "r" + id);
+            fixture.registerChunk("10.0.0." + id, 10_000);
+            fixture.keepAlive(id, 0);
+        }
         fixture.tick(1_000);
         assertThat(fixture.modes().getFirst()).isEqualTo("SLOW TRUE");
 
         fixture.local.require(fixture.local.removeChunk(fixture.operator(), 7));
+        fixture.local.require(fixture.local.removeChunk(fixture.operator(), 8));
         fixture.tick(1_000);
 
         assertThat(fixture.modes().getFirst()).isEqualTo("NORMAL TRUE");

@@ -223,6 +223,15 @@ public sealed class BlockingQueries permits BlockingOperator {
         return listing(PoolTiersRow::of, this::poolsPage);
     }
 
+    /**
+     * The space of all storage pools that extents can use.
+     *
+     * @return in the order of their ids; none from a server before version 0.5.
+     */
+    public List<UsableSizeRow> usableSizes() {
+        return listing(UsableSizeRow::of, this::poolsPage);
+    }
+
     private Page<PoolsReplyDecoder.RowsDecoder> poolsPage(final int after) {
         final var reply = ask(begin(new PoolsQueryEncoder()).after(after), new PoolsReplyDecoder());
         return new Page<>(reply.next(), reply.rows());

@@ -76,6 +76,16 @@ public final class MoveQueries {
         return drain(chunks, DrainShortfallRow::of);
     }
 
+    /**
+     * How full a chunk can be at most after a drain.
+     *
+     * @param chunks as for {@link #drain}.
+     * @return one for each pool and tier of the set in which that is known; none from a server before version 0.5.
+     */
+    public List<DrainFillRow> drainFill(final Collection<Integer> chunks) {
+        return drain(chunks, DrainFillRow::of);
+    }
+
     private <T> List<T> drain(
             final Collection<Integer> chunks, final Function<DrainReplyDecoder.RowsDecoder, @Nullable T> reader) {
         return listing(reader, after -> {

@@ -42,7 +42,6 @@ public final class Modes {
     private final ConfigTable config;
     private final SteeringTable steering;
     private final PoolTable pools;
-    private final PoolModes poolModes;
     private final Replies replies;
     private final ModeChangedEncoder changed = new ModeChangedEncoder();
 
@@ -51,12 +50,11 @@ public final class Modes {
         config = tables.config;
         steering = tables.steering;
         pools = tables.pools;
-        poolModes = new PoolModes(tables);
         this.replies = replies;
     }
 
     /** A tick, from level 3 of the rules on. */
-    public void onTick(final CommandContext command) {
+    public void onTick(final CommandContext command, final PoolModes poolModes) {
         final long activeMs = command.timestampMs() - cluster.pausedMs();
         if (cluster.level() >= RulesLevel.V0_4 ? poolModes.follow(activeMs) : followCluster(activeMs)) {
             changed.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())

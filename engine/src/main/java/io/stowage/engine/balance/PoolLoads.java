@@ -1,9 +1,13 @@
 package io.stowage.engine.balance;
 
 import io.stowage.codecs.Health;
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.UsableTierSize;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
@@ -13,17 +17,23 @@ import java.util.Arrays;
 public final class PoolLoads {
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
+    private final ClusterTable cluster;
+    private final UsableTierSize usableSize;
     private final long[] capacity;
+    private final long[] usable;
     private final long[] allocated;
     private final long[] pinned;
     private final long[] leftOutCapacity;
     private final long[] leftOutAllocated;
 
-    public PoolLoads(final Tables tables) {
+    public PoolLoads(final Tables tables, final CandidateIndex index) {
+        cluster = tables.cluster;
+        usableSize = new UsableTierSize(tables, index);
         chunks = tables.chunks;
         space = tables.chunkSpace;
         capacity = new long[tables.pools.capacity() * SpaceClass.TIERS];
         allocated = new long[capacity.length];
+        usable = new long[capacity.length];
         pinned = new long[tables.pools.capacity()];
         leftOutCapacity = new long[pinned.length];
         leftOutAllocated = new long[pinned.length];
@@ -40,6 +50,11 @@ public final class PoolLoads {
             if (chunks.isUsed(chunk)) {
                 add(chunk, chunks.pool(chunk));
             }
+        }
+        for (int at = 0; at < usable.length; at++) {
+            usable[at] = capacity[at] > 0 && cluster.level() >= RulesLevel.V0_5
+                    ? usableSize.bytes(at / SpaceClass.TIERS, at % SpaceClass.TIERS, capacity[at], allocated[at])
+                    : capacity[at];
         }
     }
 
@@ -61,6 +76,11 @@ public final class PoolLoads {
         return capacity[pool * SpaceClass.TIERS + tier];
     }
 
+    /** The part of the capacity that the modes follow: see {@link UsableTierSize}. Below feature level 5, all of it. */
+    public long usable(final int pool, final int tier) {
+        return usable[pool * SpaceClass.TIERS + tier];
+    }
+
     public long allocated(final int pool, final int tier) {
         return allocated[pool * SpaceClass.TIERS + tier];
     }
@@ -71,12 +91,12 @@ public final class PoolLoads {
     }
 
     long loadPpm(final int pool, final int tier) {
-        return ChunkLoads.ppm(allocated(pool, tier), capacity(pool, tier));
+        return ChunkLoads.ppm(allocated(pool, tier), usable(pool, tier));
     }
 
-    /** The PERFORMANCE capacity of the chunks that are left out. */
+    /** The PERFORMANCE capacity of the chunks that are left out, and what extents cannot use of the others. */
     long leftOutCapacity(final int pool) {
-        return leftOutCapacity[pool];
+        return leftOutCapacity[pool] + capacity(pool, SpaceClass.PERFORMANCE) - usable(pool, SpaceClass.PERFORMANCE);
     }
 
     long leftOutAllocated(final int pool) {

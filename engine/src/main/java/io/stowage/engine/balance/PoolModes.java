@@ -5,6 +5,7 @@ import static io.stowage.engine.state.SpaceClass.PERFORMANCE;
 
 import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.MigrateStrategy;
+import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.placement.LocalChunks;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ConfigTable;
@@ -21,7 +22,7 @@ import io.stowage.engine.state.Tables;
  *
  * <p>Pinned data cannot sink, so SLOW and NORMAL go by the fill of the space that it leaves. FAST keeps writes from being refused, and goes by the whole fill.
  */
-final class PoolModes {
+public final class PoolModes {
     private static final int ELEVATE_STOPPED = Modes.ELEVATE_ALLOWED + 1;
 
     private final ConfigTable config;
@@ -32,12 +33,12 @@ final class PoolModes {
     private long activeMs;
     private boolean isChanged;
 
-    PoolModes(final Tables tables) {
+    public PoolModes(final Tables tables, final CandidateIndex index) {
         config = tables.config;
         steering = tables.steering;
         pools = tables.pools;
         widths = tables.extentWidths;
-        loads = new PoolLoads(tables);
+        loads = new PoolLoads(tables, index);
     }
 
     /** {@return whether any mode has changed} */
@@ -88,7 +89,7 @@ final class PoolModes {
         final long step = pools.step(pool, Mode.DRAIN);
         final long unpinned = loads.allocated(pool, PERFORMANCE) - loads.pinned(pool);
         final long unpinnedPpm =
-                ChunkLoads.ppm(unpinned, Math.max(1, loads.capacity(pool, PERFORMANCE) - loads.pinned(pool)));
+                ChunkLoads.ppm(unpinned, Math.max(1, loads.usable(pool, PERFORMANCE) - loads.pinned(pool)));
         if (unpinned == 0 || loads.capacity(pool, PERFORMANCE) == 0) {
             return DrainMode.OFF.value();
         } else if (reaches(
@@ -132,7 +133,7 @@ final class PoolModes {
 
     /** Counts extents as wide as the widest in that tier. */
     private long fittingElevates(final int pool) {
-        final long freeBytes = belowElevateLoad(loads.capacity(pool, PERFORMANCE), loads.allocated(pool, PERFORMANCE));
+        final long freeBytes = belowElevateLoad(loads.usable(pool, PERFORMANCE), loads.allocated(pool, PERFORMANCE));
         final long extentBytes = config.value(Setting.EXTENT_BYTES) * Math.max(1, widths.widest(pool, PERFORMANCE));
         return pools.step(pool, Mode.ELEVATE) == Modes.ELEVATE_ALLOWED ? Math.max(0, freeBytes) / extentBytes : 0;
     }

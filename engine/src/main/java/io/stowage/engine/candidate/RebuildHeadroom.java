@@ -155,6 +155,16 @@ public final class RebuildHeadroom implements NewDataLimit {
         return limits[sum] - held(pool, tier);
     }
 
+    /** The size of a tier whose default headroom would refuse new data at the same amount, bytes. The thresholds of the modes allow for that much headroom only. */
+    long effectiveSize(final int pool, final int tier, final int width) {
+        if (level == Level.NONE) {
+            return Long.MAX_VALUE;
+        }
+        // The limit was rounded down.
+        final long limit = largestLimit(pool, tier, widths.inUse(pool, tier) | 1L << width) + width;
+        return limit + Math.ceilDiv(limit, MILLION / PRICE_OF_CHUNK_PPM - 1);
+    }
+
     /** What is found for a width is kept, so that no sequence of requests costs a look at all chunks each time. */
     private long largestLimit(final int pool, final int tier, final long inUse) {
         long most = 0;

@@ -57,6 +57,7 @@ final class DrainQueries {
     private final BalanceTargets targets;
     private final Imbalance imbalance;
     private final DrainBounds bounds;
+    private final DrainFillBound fillBound;
     private final TimeLeft time;
     private final SpreadShortfall shortfall;
     private final boolean[] isInSet;
@@ -92,6 +93,7 @@ final class DrainQueries {
         this.targets = targets;
         imbalance = new Imbalance(tables);
         bounds = new DrainBounds(tables, index, targets);
+        fillBound = new DrainFillBound(tables);
         time = new TimeLeft(cluster);
         shortfall = new SpreadShortfall(tables, order, targets);
         isInSet = new boolean[chunks.capacity()];
@@ -255,6 +257,7 @@ final class DrainQueries {
                 .losableRacks(reported.losable(Level.RACK, headroom.losable(RACK)))
                 .losableZones(reported.losable(Level.ZONE, headroom.losable(ZONE)))
                 .fullestAfterPpm(imbalance.fullestAfterPpm())
+                .fullestAtMostPpm(fillBound.ppm(pool, targets))
                 .widest((short) headroom.widest())
                 .tier(Tier.get((short) tier))
                 .lessSpread(losesDomains || spreadMissingBytes > 0 ? BooleanType.TRUE : BooleanType.FALSE)

@@ -64,7 +64,7 @@ public final class QueryDispatcher {
         cluster = tables.cluster;
         this.replies = replies;
         clusterQueries = new ClusterQueries(tables, replies);
-        topologyQueries = new TopologyQueries(tables, replies);
+        topologyQueries = new TopologyQueries(tables, replies, candidates);
         chunkQueries = new ChunkQueries(tables, replies);
         diskQueries = new DiskQueries(tables, replies);
         extentManagerQueries = new ExtentManagerQueries(tables, replies);

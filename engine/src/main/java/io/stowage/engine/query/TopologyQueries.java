@@ -12,6 +12,7 @@ import io.stowage.codecs.TopologyQueryDecoder;
 import io.stowage.codecs.TopologyReplyEncoder;
 import io.stowage.engine.balance.Modes;
 import io.stowage.engine.balance.PoolLoads;
+import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ClusterTable;
@@ -44,12 +45,12 @@ final class TopologyQueries {
     private final PoolsReplyEncoder poolsReply = new PoolsReplyEncoder();
     private final TopologyReplyEncoder topologyReply = new TopologyReplyEncoder();
 
-    TopologyQueries(final Tables tables, final Replies replies) {
+    TopologyQueries(final Tables tables, final Replies replies, final CandidateIndex index) {
         cluster = tables.cluster;
         domains = tables.domains;
         nodes = tables.nodes;
         pools = tables.pools;
-        loads = new PoolLoads(tables);
+        loads = new PoolLoads(tables, index);
         modes = new Modes(tables, replies);
         this.replies = replies;
         nodeIsUsed = nodes::isUsed;
@@ -119,6 +120,8 @@ final class TopologyQueries {
                         .capacityAllocatedBytes(loads.allocated(pool, SpaceClass.CAPACITY))
                         .performanceBytes(loads.capacity(pool, SpaceClass.PERFORMANCE))
                         .performanceAllocatedBytes(loads.allocated(pool, SpaceClass.PERFORMANCE))
+                        .capacityUsableBytes(loads.usable(pool, SpaceClass.CAPACITY))
+                        .performanceUsableBytes(loads.usable(pool, SpaceClass.PERFORMANCE))
                         .pinnedBytes(loads.pinned(pool));
                 modes.encode(pool, rows);
                 pools.copyName(

@@ -46,6 +46,12 @@ public final class ExtentWidthTable extends RowTable {
         return Long.SIZE - 1 - Long.numberOfLeadingZeros(inUse(pool, tier) | 1L);
     }
 
+    /** Segments of the widest extent in use that fits on so many nodes; 0: there is none. */
+    public int widestWithin(final int pool, final int tier, final int nodes) {
+        final long fitting = inUse(pool, tier) & (-1L >>> Math.max(0, Long.SIZE - 1 - nodes));
+        return Long.SIZE - 1 - Long.numberOfLeadingZeros(fitting | 1L);
+    }
+
     /** Widths of all extents in a tier of a pool: a bit for each; 0: none is known. */
     public long inUse(final int pool, final int tier) {
         return inUse[pool * SpaceClass.TIERS + tier];

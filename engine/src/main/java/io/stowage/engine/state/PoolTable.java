@@ -247,7 +247,7 @@ public final class PoolTable extends RowTable {
         return offset(row) + MODES + mode.ordinal() * MODE_STRIDE;
     }
 
-    /** What the lost and leaving chunks contributed to the free space below {@code ELEVATE_LOAD_PPM} at the last tick, bytes. */
+    /** What lost and leaving chunks and unusable space contributed to the free space below {@code ELEVATE_LOAD_PPM} at the last tick, bytes. */
     public long elevateCorrection(final int row) {
         return buffer.getLong(offset(row) + ELEVATE_CORRECTION);
     }

@@ -158,6 +158,11 @@ final class ClusterPage {
         final PoolTiersRow modes = each.pool();
         if (each.sizeBytes() > 0) {
             page.add(Metrics.POOL_FILL, (double) each.allocatedBytes() / each.sizeBytes(), pool, tier);
+            page.add(
+                    Metrics.POOL_USABLE_FILL,
+                    (double) each.allocatedBytes() / Math.max(1, each.usableBytes()),
+                    pool,
+                    tier);
         }
         if (each.isKnown()) {
             page.add(Metrics.POOL_ATTACHED, each.locality().local(), pool, tier, "local");

@@ -113,7 +113,12 @@ public final class Metrics {
             "move");
     static final Metric POOL_FILL = cluster(
             "stowage_pool_allocated_ratio",
-            "allocated share of the raw size, without lost and leaving chunks; the modes go by it",
+            "allocated share of the raw size, without lost and leaving chunks",
+            "pool",
+            "tier");
+    static final Metric POOL_USABLE_FILL = cluster(
+            "stowage_pool_usable_allocated_ratio",
+            "allocated share of the space that extents can use; the modes follow it",
             "pool",
             "tier");
     static final Metric POOL_PINNED =

@@ -22,7 +22,7 @@ final class TierFindings {
                         tier,
                         tier.tiering().sinksRefused(),
                         "cannot sink",
-                        TierWords.fill(tier) + "; " + capacityFill(tier.pool())));
+                        TierWords.fill(tier) + "; " + capacityFill(tier)));
             }
             if (tier.tiering().pinsRefused() > 0) {
                 findings.add(finding(
@@ -38,11 +38,15 @@ final class TierFindings {
         }
     }
 
-    private static String capacityFill(final PoolTiersRow pool) {
+    private static String capacityFill(final TierState tier) {
+        final PoolTiersRow pool = tier.pool();
         return pool.capacityBytes() == 0
                 ? "the pool has no usable CAPACITY tier"
                 : "the " + Tier.CAPACITY + " tier is "
-                        + Figures.percent(pool.capacityAllocatedBytes(), pool.capacityBytes()) + " allocated";
+                        + TierWords.allocated(
+                                pool.capacityAllocatedBytes(),
+                                pool.capacityBytes(),
+                                tier.usable().capacityBytes());
     }
 
     private static Finding locality(final TierState tier) {

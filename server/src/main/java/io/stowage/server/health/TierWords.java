@@ -10,14 +10,21 @@ import java.util.List;
 public final class TierWords {
     private TierWords() {}
 
-    /** As in {@code 85.0 % allocated, 10.0 % pinned}: shares of the raw size, which the modes go by. */
+    /** As in {@code 85.0 % allocated, 10.0 % pinned}: shares of the raw size. */
     public static String fill(final TierState tier) {
         if (tier.sizeBytes() == 0) {
             return "no usable chunk";
         }
         final long pinned = tier.isPerformance() ? tier.pool().pinnedBytes() : 0;
-        return Figures.percent(tier.allocatedBytes(), tier.sizeBytes()) + " allocated"
+        return allocated(tier.allocatedBytes(), tier.sizeBytes(), tier.usableBytes())
                 + (pinned == 0 ? "" : ", " + Figures.percent(pinned, tier.sizeBytes()) + " pinned");
+    }
+
+    /** As in {@code 25.9 % allocated (95.0 % of the usable space)}; the second share only if it differs. */
+    static String allocated(final long bytes, final long sizeBytes, final long usableBytes) {
+        final String ofSize = Figures.percent(bytes, sizeBytes);
+        final String ofUsable = Figures.percent(bytes, usableBytes);
+        return ofSize + " allocated" + (ofUsable.equals(ofSize) ? "" : " (" + ofUsable + " of the usable space)");
     }
 
     /** As in {@code sink mode FAST, elevation stopped}. */

@@ -4,6 +4,7 @@ import static io.stowage.sim.simulation.ExtentRecord.SEGMENT_BYTES;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.UsableSizeRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.MessageHeaderDecoder;
@@ -15,7 +16,9 @@ import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,6 +29,7 @@ final class MoveLaw {
     private static final int LOCALITY_PERCENT = 70;
     private static final int KEPT_PERCENT = 75;
     private static final int HIGH_WATER_PERCENT = 90;
+    private static final int FULL_PERCENT = 99;
 
     /** Longer than a plan of balance. */
     private static final long PLAN_NS = TimeUnit.SECONDS.toNanos(3);
@@ -43,10 +47,15 @@ final class MoveLaw {
             int destination,
             List<Integer> siblings) {}
 
+    private record ChunkTier(int chunk, Tier tier) {}
+
     private final World world;
     private final BlockingQueries server;
     private final ArrayDeque<Move> recent = new ArrayDeque<>();
-    private long drainedAtNs = -PLAN_NS;
+
+    /** When each tier of a chunk was last full while that tier of its pool had segments to drain. */
+    private final Map<ChunkTier, Long> blockedDrainAtNs = new HashMap<>();
+
     private long restoredAtNs = -LEAVING_NS;
 
     MoveLaw(final World world, final BlockingQueries server) {
@@ -61,9 +70,28 @@ final class MoveLaw {
 
     /** After each step. */
     void observe(final FleetOracle oracle) {
-        if (oracle.chunks().stream().anyMatch(chunk -> chunk.adminState() != AdminState.IN_USE)) {
-            drainedAtNs = world.nowNs();
+        if (oracle.chunks().stream().allMatch(chunk -> chunk.adminState() == AdminState.IN_USE)) {
+            return;
         }
+        final List<SpaceRow> space = server.space();
+        for (final SpaceRow row : space) {
+            if (100 * (row.allocated() + SEGMENT_BYTES) > FULL_PERCENT * row.capacity()
+                    && space.stream().anyMatch(other -> drainsTo(other, row, oracle))) {
+                blockedDrainAtNs.put(new ChunkTier(row.chunk(), row.tier()), world.nowNs());
+            }
+        }
+    }
+
+    private static boolean drainsTo(final SpaceRow from, final SpaceRow to, final FleetOracle oracle) {
+        return from.tier() == to.tier()
+                && from.allocated() > 0
+                && oracle.chunk(from.chunk()).adminState() != AdminState.IN_USE
+                && oracle.chunk(from.chunk()).pool() == oracle.chunk(to.chunk()).pool();
+    }
+
+    /** Only such a move may lower the spread or evict a local replica. */
+    private boolean freesSpaceForDrain(final Move move) {
+        return world.nowNs() - blockedDrainAtNs.getOrDefault(new ChunkTier(move.source, move.tier), -PLAN_NS) < PLAN_NS;
     }
 
     void onRepositions(final byte[] request, final byte[] reply, final FleetOracle oracle) {
@@ -72,10 +100,8 @@ final class MoveLaw {
         recent.removeIf(move -> world.nowNs() - move.grantedAtNs > LEAVING_NS);
         for (int i = 0; i < moves.size(); i++) {
             final Move move = moves.get(i);
-            // Balance may do anything to free space for a drain.
-            final boolean isBound = move.isForBalance
-                    ? world.nowNs() - drainedAtNs >= PLAN_NS
-                    : move.goal != MoveGoal.NONE && oracle.chunk(move.source).adminState() == AdminState.IN_USE;
+            final boolean isBound = (move.isForBalance ? !freesSpaceForDrain(move) : move.goal != MoveGoal.NONE)
+                    && oracle.chunk(move.source).adminState() == AdminState.IN_USE;
             if (isBound && world.nowNs() - restoredAtNs >= LEAVING_NS) {
                 check(move, moves.subList(i + 1, moves.size()), oracle);
             }
@@ -155,6 +181,7 @@ final class MoveLaw {
     @Nullable
     String remoteExtent(final List<ExtentApplication> ems, final FleetOracle oracle) {
         final List<SpaceRow> space = server.space();
+        final List<UsableSizeRow> sizes = server.usableSizes();
         for (final ExtentApplication em : ems) {
             for (final ExtentRecord extent : em.table().values()) {
                 final int node = em.attachedNode(extent);
@@ -168,15 +195,23 @@ final class MoveLaw {
                                 .noneMatch(id -> oracle.chunk(id).node() == node)
                         && 100 * ofTier.stream().mapToLong(SpaceRow::allocated).sum()
                                 < LOCALITY_PERCENT
-                                        * ofTier.stream()
-                                                .mapToLong(SpaceRow::capacity)
-                                                .sum()
+                                        * usableBytes(
+                                                sizes,
+                                                extent.kind().pool(),
+                                                extent.kind().tier())
                         && ofTier.stream().anyMatch(row -> couldTake(row, node, extent, oracle))) {
                     return "node " + node + " could take a replica of " + extent + " of extent manager " + em.id;
                 }
             }
         }
         return null;
+    }
+
+    private static long usableBytes(final List<UsableSizeRow> sizes, final int pool, final Tier tier) {
+        return sizes.stream()
+                .filter(row -> row.pool() == pool)
+                .mapToLong(row -> tier == Tier.CAPACITY ? row.capacityBytes() : row.performanceBytes())
+                .sum();
     }
 
     private static boolean couldTake(

@@ -4,6 +4,7 @@ import io.stowage.client.blocking.AllocatedItem;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.PoolTiersRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.UsableSizeRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.Health;
@@ -15,6 +16,7 @@ import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.Tier;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import org.agrona.collections.Hashing;
@@ -50,11 +52,12 @@ final class TierLaw {
     void onTick(final FleetOracle oracle) {
         reducedPools.clear();
         noteReducedPools(oracle);
+        final Iterator<UsableSizeRow> sizes = server.usableSizes().iterator();
         for (final PoolTiersRow pool : server.poolTiers()) {
-            final double fill = percent(pool.performanceAllocatedBytes(), pool.performanceBytes());
-            final double unpinned = percent(
-                    pool.performanceAllocatedBytes() - pool.pinnedBytes(),
-                    pool.performanceBytes() - pool.pinnedBytes());
+            final long usableBytes = sizes.next().performanceBytes();
+            final double fill = percent(pool.performanceAllocatedBytes(), usableBytes);
+            final double unpinned =
+                    percent(pool.performanceAllocatedBytes() - pool.pinnedBytes(), usableBytes - pool.pinnedBytes());
             final DrainMode least = unpinned > 0 && fill >= FAST_PERCENT
                     ? DrainMode.FAST
                     : unpinned >= NORMAL_PERCENT

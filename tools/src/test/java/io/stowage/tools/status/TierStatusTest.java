@@ -42,6 +42,15 @@ class TierStatusTest {
     }
 
     @Test
+    void shouldShowTheUsableSpaceThatTheModesFollow() {
+        site.run("{'command':'setConfig','key':'REBUILD_HEADROOM','value':2}");
+        hold(100, 77, 0);
+
+        assertThat(status()).contains("PERFORMANCE: 77.0 % allocated (84.0 % of the usable space); sink mode FAST");
+        assertThat(json().at("/tiers/1/usableBytes").longValue() / GIB).isEqualTo(550);
+    }
+
+    @Test
     void shouldSayNothingWithoutAFastTierAndAttachedVolumes() {
         assertThat(status()).doesNotContain(" tier ", "locality");
         assertThat(new Glance(site.queries, List.of()).tiers()).isEmpty();

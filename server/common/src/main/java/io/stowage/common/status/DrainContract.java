@@ -1,6 +1,7 @@
 package io.stowage.common.status;
 
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.DrainFillRow;
 import io.stowage.client.blocking.DrainRow;
 import io.stowage.client.blocking.DrainShortfallRow;
 import io.stowage.codecs.Feasibility;
@@ -24,10 +25,14 @@ import org.jspecify.annotations.Nullable;
 public final class DrainContract {
     private static final long WHOLE_PPM = 1_000_000;
 
+    /** A bound is rounded up to the last printed digit. */
+    private static final long PRINTED_PPM = 1_000;
+
     private final Fleet fleet;
     private final Collection<Integer> chunks;
     private final List<DrainRow> rows;
     private final List<DrainShortfallRow> shortfalls;
+    private final List<DrainFillRow> fills;
     private final Optional<String> lack;
     private final boolean isByNode;
 
@@ -42,6 +47,7 @@ public final class DrainContract {
         shortfalls = rows.stream().anyMatch(row -> row.lessSpread() || !row.feasible())
                 ? state.moves().drainShortfall(named)
                 : List.of();
+        fills = rows.stream().anyMatch(DrainRow::feasible) ? state.moves().drainFill(named) : List.of();
         isByNode = MinSpread.isNode(state.config());
         lack = isSteered
                 ? rows.stream()
@@ -177,10 +183,7 @@ public final class DrainContract {
         }
         if (row.feasible()) {
             lines.add("time", row.leftBytes() == 0 ? "" : MoveWords.range(row.soonestMs(), row.latestMs()))
-                    .add(
-                            "then",
-                            "the fullest chunk is an estimated " + Text.percent(row.fullestAfterPpm(), WHOLE_PPM)
-                                    + " full; " + losable(row))
+                    .add("then", fullest(row) + "; " + losable(row))
                     .add("spread", row.lessSpread() ? lessSpread(row) : "");
         }
     }
@@ -188,36 +191,58 @@ public final class DrainContract {
     public List<Map<String, @Nullable Object>> json() {
         return rows.stream()
                 .map(row -> Json.object(
-                        "pool", row.pool(),
-                        "name", fleet.poolName(row.pool()),
-                        "tier", row.tier(),
-                        "feasible", row.feasible(),
-                        "feasibility", feasibility(row),
-                        "missingBytes", row.missingBytes(),
-                        "places", row.places(),
-                        "widest", row.widest(),
-                        "startBytes", row.startBytes(),
-                        "leftBytes", row.leftBytes(),
-                        "storedBytes", row.storedBytes(),
-                        "segments", row.segments(),
-                        "runningMs", row.runningMs(),
-                        "idleMs", row.idleMs(),
-                        "soonestMs", row.soonestMs(),
-                        "latestMs", row.latestMs(),
-                        "lessSpread", row.lessSpread(),
-                        "spreadMissingBytes", spreadMissingBytes(row),
-                        "fullestAfterPpm", row.fullestAfterPpm(),
-                        "roomAfterBytes", row.roomAfterBytes(),
+                        "pool",
+                        row.pool(),
+                        "name",
+                        fleet.poolName(row.pool()),
+                        "tier",
+                        row.tier(),
+                        "feasible",
+                        row.feasible(),
+                        "feasibility",
+                        feasibility(row),
+                        "missingBytes",
+                        row.missingBytes(),
+                        "places",
+                        row.places(),
+                        "widest",
+                        row.widest(),
+                        "startBytes",
+                        row.startBytes(),
+                        "leftBytes",
+                        row.leftBytes(),
+                        "storedBytes",
+                        row.storedBytes(),
+                        "segments",
+                        row.segments(),
+                        "runningMs",
+                        row.runningMs(),
+                        "idleMs",
+                        row.idleMs(),
+                        "soonestMs",
+                        row.soonestMs(),
+                        "latestMs",
+                        row.latestMs(),
+                        "lessSpread",
+                        row.lessSpread(),
+                        "spreadMissingBytes",
+                        spreadMissingBytes(row),
+                        "fullestAfterPpm",
+                        row.fullestAfterPpm(),
+                        "fullestAtMostPpm",
+                        fullestAtMostPpm(row).orElse(null),
+                        "roomAfterBytes",
+                        row.roomAfterBytes(),
                         "losableAfter",
-                                Json.object(
-                                        "chunks",
-                                        row.losableChunks(),
-                                        "nodes",
-                                        row.losableNodes(),
-                                        "racks",
-                                        row.losableRacks(),
-                                        "zones",
-                                        row.losableZones())))
+                        Json.object(
+                                "chunks",
+                                row.losableChunks(),
+                                "nodes",
+                                row.losableNodes(),
+                                "racks",
+                                row.losableRacks(),
+                                "zones",
+                                row.losableZones())))
                 .toList();
     }
 
@@ -243,6 +268,21 @@ public final class DrainContract {
                         ? ". Each of its " + row.places()
                                 + " nodes must hold a segment of every extent, so add them to the smallest, or on an additional node"
                         : "");
+    }
+
+    private String fullest(final DrainRow row) {
+        return fullestAtMostPpm(row)
+                        .map(ppm -> "the fullest chunk is at most "
+                                + Text.percent(Math.ceilDiv(ppm, PRINTED_PPM) * PRINTED_PPM, WHOLE_PPM) + " full")
+                        .orElse("the usage of the fullest chunk is not known")
+                + " (" + Text.percent(row.fullestAfterPpm(), WHOLE_PPM) + " if the data spreads evenly)";
+    }
+
+    private Optional<Long> fullestAtMostPpm(final DrainRow row) {
+        return fills.stream()
+                .filter(each -> row.feasible() && each.pool() == row.pool() && each.tier() == row.tier())
+                .map(DrainFillRow::fullestAtMostPpm)
+                .findAny();
     }
 
     private String where(final DrainRow row) {

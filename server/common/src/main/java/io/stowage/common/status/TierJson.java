@@ -28,6 +28,8 @@ public final class TierJson {
                 tier.tier(),
                 "sizeBytes",
                 tier.sizeBytes(),
+                "usableBytes",
+                tier.usableBytes(),
                 "allocatedBytes",
                 tier.allocatedBytes(),
                 "mode",

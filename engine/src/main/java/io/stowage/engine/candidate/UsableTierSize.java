@@ -1,0 +1,81 @@
+package io.stowage.engine.candidate;
+
+import io.stowage.codecs.Health;
+import io.stowage.engine.state.ChunkSpaceTable;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.ExtentWidthTable;
+import io.stowage.engine.state.Tables;
+
+/**
+ * The size of a pool's tier that its extents can use: what is allocated, plus the free space that other nodes can match. Three replicas on nodes of 100, 100 and 20 can use 60.
+ *
+ * <p>Chunks that are only temporarily unavailable count, or a reboot would empty the PERFORMANCE tier. Allocates nothing.
+ */
+public final class UsableTierSize {
+    private final ChunkTable chunks;
+    private final ChunkSpaceTable space;
+    private final ConfigTable config;
+    private final ExtentWidthTable widths;
+    private final CandidateIndex index;
+    private final TopologyOrder order;
+
+    // By position in the topology.
+    private final long[] freeBytes;
+    private final boolean[] isCounted;
+
+    /** By node, or by chunk where segments may share a node. */
+    private final long[] freeByPlace;
+
+    public UsableTierSize(final Tables tables, final CandidateIndex index) {
+        chunks = tables.chunks;
+        space = tables.chunkSpace;
+        config = tables.config;
+        widths = tables.extentWidths;
+        this.index = index;
+        order = index.order();
+        freeBytes = new long[chunks.capacity()];
+        isCounted = new boolean[chunks.capacity()];
+        freeByPlace = new long[chunks.capacity()];
+    }
+
+    /** Both sizes and the result leave out lost and draining chunks. Without extents that could be placed on the remaining nodes, all of the size is usable. */
+    public long bytes(final int pool, final int tier, final long sizeBytes, final long allocatedBytes) {
+        final int places = widths.inUse(pool, tier) == 0 ? 0 : measure(pool, tier);
+        final int width = widths.widestWithin(pool, tier, places);
+        if (width == 0) {
+            return sizeBytes;
+        }
+        final long matchedBytes = allocatedBytes + width * FittingExtents.count(freeByPlace, places, width);
+        // A remainder below the width is rounding.
+        final long usableBytes = sizeBytes - matchedBytes < width ? sizeBytes : matchedBytes;
+        return Math.min(usableBytes, index.headroom().effectiveSize(pool, tier, width));
+    }
+
+    /** Sums the free space of each place, and returns their number. */
+    private int measure(final int pool, final int tier) {
+        index.prepare();
+        for (int i = order.poolStart(pool); i < order.poolEnd(pool); i++) {
+            final int position = order.inRowOrder(i);
+            final int chunk = order.chunk(position);
+            final long capacity = space.capacity(chunk, tier);
+            isCounted[position] =
+                    capacity > 0 && chunks.health(chunk) != Health.LOST.value() && !chunks.isRemoving(chunk);
+            freeBytes[position] =
+                    isCounted[position] ? Math.max(0, capacity - space.withoutPrefetched(chunk, tier)) : 0;
+        }
+        final boolean nodesApart = RebuildHeadroom.nodesApart(config);
+        int places = 0;
+        for (int start = order.poolStart(pool), end; start < order.poolEnd(pool); start = end) {
+            end = nodesApart ? order.end(start, TopologyOrder.NODE) : start + 1;
+            boolean isAnyCounted = false;
+            freeByPlace[places] = 0;
+            for (int position = start; position < end; position++) {
+                freeByPlace[places] += freeBytes[position];
+                isAnyCounted |= isCounted[position];
+            }
+            places += isAnyCounted ? 1 : 0;
+        }
+        return places;
+    }
+}
