@@ -15,6 +15,7 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
+import io.stowage.engine.command.LogPosition;
 import io.stowage.engine.local.Sender;
 import java.lang.management.ManagementFactory;
 import java.util.List;

@@ -26,7 +26,7 @@ class PackagesTest {
 
     /** Packages that may change a table, beside the tables' own and the engine, which loads a snapshot. */
     private static final Map<String, List<String>> WRITERS = Map.ofEntries(
-            Map.entry("Tables", List.of()),
+            Map.entry("Tables", List.of("snapshot")),
             Map.entry("ClusterTable", List.of("cluster", "topology", "chunk", "space", "placement", "slots")),
             Map.entry("ConfigTable", List.of("cluster")),
             Map.entry("MemberListTable", List.of("cluster")),

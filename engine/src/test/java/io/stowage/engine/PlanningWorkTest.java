@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.engine.balance.BalanceTargets;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.former.FormerHeadroom;
+import io.stowage.engine.snapshot.SnapshotLoader;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import java.util.ArrayList;

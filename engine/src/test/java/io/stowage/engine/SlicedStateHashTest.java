@@ -2,6 +2,7 @@ package io.stowage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.engine.snapshot.SnapshotLoader;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.Damage;

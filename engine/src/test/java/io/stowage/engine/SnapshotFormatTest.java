@@ -28,6 +28,7 @@ import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.engine.EngineFixture.Row;
 import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.snapshot.SnapshotLayout;
 import io.stowage.engine.state.RulesLevel;
 import java.io.IOException;
 import java.nio.file.Files;

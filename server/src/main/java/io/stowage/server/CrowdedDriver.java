@@ -3,6 +3,13 @@ package io.stowage.server;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.stowage.server.driver.CrowdedReceiveEndpoint;
+import io.stowage.server.driver.CrowdedSendEndpoint;
+import io.stowage.server.driver.DatagramFilter;
+import io.stowage.server.driver.DriverClock;
+import io.stowage.server.driver.DriverNews;
+import io.stowage.server.driver.SystemLimits;
+import io.stowage.server.files.OwnerOnly;
 import java.nio.MappedByteBuffer;
 import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
@@ -45,7 +52,7 @@ public final class CrowdedDriver implements AutoCloseable {
         return launch(context, DatagramFilter.NONE);
     }
 
-    static CrowdedDriver launch(final MediaDriver.Context context, final DatagramFilter filter) {
+    public static CrowdedDriver launch(final MediaDriver.Context context, final DatagramFilter filter) {
         final DriverNews news = new DriverNews(context.sharedIdleStrategy());
         context.receiveChannelEndpointSupplier(CrowdedReceiveEndpoint.supplier(news, filter))
                 .sendChannelEndpointSupplier(CrowdedSendEndpoint.supplier(news, filter));

@@ -1,5 +1,6 @@
 package io.stowage.server;
 
+import io.stowage.server.driver.QuietIdleStrategy;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.BusySpinIdleStrategy;

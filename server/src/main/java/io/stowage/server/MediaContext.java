@@ -4,6 +4,7 @@ import io.aeron.CommonContext;
 import io.aeron.driver.ThreadingMode;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
+import io.stowage.server.driver.UdpEndpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -84,7 +85,7 @@ public final class MediaContext {
     }
 
     /** Whether no client has a session, but for chunks in datagrams: the host's threads may rest longer then. */
-    void deserted(final boolean value) {
+    public void deserted(final boolean value) {
         if (isDeserted != value) {
             isDeserted = value;
         }
@@ -130,7 +131,7 @@ public final class MediaContext {
     }
 
     /** Whether the directory belongs to the server's directory, and so to whoever holds its lock. */
-    boolean isDirectoryDerived() {
+    public boolean isDirectoryDerived() {
         return useEmbeddedDriver() && config.text(Key.MEDIA_AERON_DIRECTORY).isEmpty();
     }
 }

@@ -3,7 +3,9 @@ package io.stowage.server;
 import io.stowage.engine.Limits;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
-import io.stowage.server.door.TlsDoor;
+import io.stowage.server.host.Host;
+import io.stowage.server.standalone.ServerAssembly;
+import io.stowage.server.tls.TlsDoor;
 import java.util.UUID;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.EpochClock;
@@ -213,7 +215,7 @@ public final class StandaloneServer implements AutoCloseable {
             return this;
         }
 
-        int[] startAfresh() {
+        public int[] startAfresh() {
             return startAfresh;
         }
 

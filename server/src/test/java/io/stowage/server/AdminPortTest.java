@@ -8,6 +8,7 @@ import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.admin.Metric;
 import io.stowage.server.admin.Metrics;
+import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;
 import java.net.DatagramPacket;

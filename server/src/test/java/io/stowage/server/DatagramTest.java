@@ -8,6 +8,7 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.StatusReplyDecoder;
+import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;
 import java.net.DatagramPacket;

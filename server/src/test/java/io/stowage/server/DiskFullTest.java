@@ -10,6 +10,7 @@ import io.stowage.codecs.RegisterNodeDecoder;
 import io.stowage.codecs.RegisterNodeReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.StatusReplyDecoder;
+import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.snapshot.SnapshotSettings;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -12,6 +12,7 @@ import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.codecs.wire.Templates;
+import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.session.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

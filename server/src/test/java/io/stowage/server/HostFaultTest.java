@@ -13,6 +13,7 @@ import io.stowage.codecs.RegisterNodeReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.codecs.TopologyChangedDecoder;
+import io.stowage.server.lifecycle.ServerErrorLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import io.stowage.codecs.Role;
 import io.stowage.probe.CpuAffinity;
 import io.stowage.probe.CpuSet;
 import io.stowage.probe.Reading;
+import io.stowage.server.admin.ServerCounter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

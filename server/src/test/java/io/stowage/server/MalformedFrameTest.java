@@ -14,6 +14,7 @@ import io.stowage.codecs.StateHashReplyDecoder;
 import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
+import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.replay.JournalReplay;
 import java.nio.ByteOrder;
 import java.nio.file.Path;

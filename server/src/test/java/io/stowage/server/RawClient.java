@@ -12,6 +12,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.codecs.wire.SessionProof;
+import io.stowage.server.admin.ServerCounter;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;

@@ -11,6 +11,7 @@ import io.stowage.codecs.wire.HostPort;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.server.journal.JournalException;
+import io.stowage.server.lifecycle.ServerErrorLog;
 import io.stowage.server.replay.JournalReplay;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -30,6 +30,7 @@ import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
+import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.session.Secrets;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -11,6 +11,7 @@ import io.stowage.codecs.SessionClosedDecoder;
 import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.codecs.wire.Protocol;
+import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.journal.JournalReader;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.StatusReplyDecoder;
+import io.stowage.server.admin.ServerCounter;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;

@@ -7,6 +7,7 @@ import io.stowage.codecs.RegisterNodeReplyDecoder;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.faults.Sometimes;
+import io.stowage.server.host.LimitsFile;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.replay.ReplayProgress;
 import io.stowage.server.snapshot.SnapshotException;

@@ -11,6 +11,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Protocol;
+import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import io.stowage.server.session.SessionAdapter;

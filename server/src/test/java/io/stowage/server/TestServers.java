@@ -13,7 +13,7 @@ public final class TestServers {
     private TestServers() {}
 
     /** A server with small buffers and generous time-outs, on IPC and on a free UDP port of loopback. */
-    static StandaloneServer.Context context(final Path directory) {
+    public static StandaloneServer.Context context(final Path directory) {
         final StandaloneServer.Context ctx = new StandaloneServer.Context()
                 .directory(directory)
                 .limits(Limits.small())

@@ -93,7 +93,7 @@ class ModuleRulesTest {
     void shouldKeepTheTlsListenerIndependentOfTheContextThatLaunchesIt() {
         noClasses()
                 .that()
-                .resideInAPackage("io.stowage.server.door")
+                .resideInAnyPackage("io.stowage.server.tls", "io.stowage.server.door")
                 .should()
                 .dependOnClassesThat()
                 .areAssignableTo(HostContext.class)
@@ -108,7 +108,10 @@ class ModuleRulesTest {
                 .resideInAPackage("io.stowage.server..")
                 .and()
                 .resideOutsideOfPackages(
-                        "io.stowage.server.admin", "io.stowage.server.health", "io.stowage.server.door")
+                        "io.stowage.server.admin",
+                        "io.stowage.server.health",
+                        "io.stowage.server.tls",
+                        "io.stowage.server.door")
                 .and()
                 .haveNameNotMatching(".*\\.(LogCopy|MemberNames|MemberAddresses)")
                 .should()

@@ -2,8 +2,8 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.server.ErrorRelay;
-import io.stowage.server.ServerErrorLog;
+import io.stowage.server.lifecycle.ErrorRelay;
+import io.stowage.server.lifecycle.ServerErrorLog;
 import io.stowage.tools.cli.ExitCode;
 import java.nio.file.Path;
 import org.agrona.concurrent.SystemEpochClock;

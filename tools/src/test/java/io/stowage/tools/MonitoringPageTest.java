@@ -3,10 +3,10 @@ package io.stowage.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.stowage.server.ServerCounter;
 import io.stowage.server.admin.ChunkMetric;
 import io.stowage.server.admin.Metric;
 import io.stowage.server.admin.Metrics;
+import io.stowage.server.admin.ServerCounter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.server.SystemLimits;
+import io.stowage.server.driver.SystemLimits;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Terminal;
 import java.io.IOException;

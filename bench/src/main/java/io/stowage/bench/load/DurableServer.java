@@ -9,7 +9,7 @@ import io.stowage.client.StowageClient;
 import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.codecs.Role;
 import io.stowage.server.IdleStrategyKind;
-import io.stowage.server.ServerCounter;
+import io.stowage.server.admin.ServerCounter;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;

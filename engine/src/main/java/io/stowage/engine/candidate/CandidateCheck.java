@@ -1,8 +1,8 @@
 package io.stowage.engine.candidate;
 
-import io.stowage.engine.Invariant;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.table.Invariant;
 
 /** Holds what {@link CandidateViews} have followed against what the tables say, position by position. */
 final class CandidateCheck {

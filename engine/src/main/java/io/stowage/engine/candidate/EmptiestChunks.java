@@ -1,6 +1,5 @@
 package io.stowage.engine.candidate;
 
-import io.stowage.engine.Invariant;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.DiskTable;
@@ -8,6 +7,7 @@ import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfTier;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.Invariant;
 
 /**
  * How empty each chunk is, in the order of the topology, to look up where a move goes. Each tier has four planes: all sound chunks that take segments or those below their

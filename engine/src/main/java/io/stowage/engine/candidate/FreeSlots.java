@@ -1,10 +1,10 @@
 package io.stowage.engine.candidate;
 
-import io.stowage.engine.Invariant;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.Invariant;
 
 /**
  * How many more repositions each chunk may run, in the order of the topology: where nearly all slots are taken, draws miss, and the chunk with the most

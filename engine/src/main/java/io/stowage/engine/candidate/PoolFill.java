@@ -1,7 +1,7 @@
 package io.stowage.engine.candidate;
 
-import io.stowage.engine.Invariant;
 import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.table.Invariant;
 import java.util.Arrays;
 
 /** What the chunks of each pool have and hold of each tier. Derived, like all of the {@link CandidateIndex}. */

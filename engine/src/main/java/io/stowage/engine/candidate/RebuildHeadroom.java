@@ -1,6 +1,5 @@
 package io.stowage.engine.candidate;
 
-import io.stowage.engine.Invariant;
 import io.stowage.engine.Limits;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
@@ -10,6 +9,7 @@ import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
+import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
 

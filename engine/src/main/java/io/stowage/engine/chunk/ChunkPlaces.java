@@ -1,7 +1,6 @@
 package io.stowage.engine.chunk;
 
 import io.stowage.codecs.Health;
-import io.stowage.engine.Invariant;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
@@ -11,6 +10,7 @@ import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 
 /** On which node each chunk stands. An address is a property that changes: who a chunk is, its disk says. */

@@ -8,7 +8,6 @@ import io.stowage.codecs.LeaseOwnerHintEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.TroubleKind;
-import io.stowage.engine.Invariant;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
@@ -20,6 +19,7 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
+import io.stowage.engine.table.Invariant;
 
 /**
  * The only code that changes a chunk's admin state, health or isolation, and with them the counts, the candidates of

@@ -1,6 +1,5 @@
 package io.stowage.engine.former;
 
-import io.stowage.engine.Invariant;
 import io.stowage.engine.candidate.FormerLimit;
 import io.stowage.engine.candidate.MaxTree;
 import io.stowage.engine.candidate.PoolFill;
@@ -18,6 +17,7 @@ import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.TableBuffer;
 import java.util.Arrays;
 

@@ -7,8 +7,8 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.SessionClosedEncoder;
 import io.stowage.codecs.TickEncoder;
 import io.stowage.engine.Engine;
-import io.stowage.engine.LogPosition;
 import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.LogPosition;
 import io.stowage.engine.state.RulesLevel;
 import org.agrona.DirectBuffer;
 

@@ -6,7 +6,6 @@ import io.stowage.codecs.EmHeartbeatReplyEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SlotsFreedEncoder;
-import io.stowage.engine.Invariant;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
@@ -18,6 +17,7 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 
 /**

@@ -4,7 +4,6 @@ import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SlotsFreedEncoder;
-import io.stowage.engine.Invariant;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
@@ -16,6 +15,7 @@ import io.stowage.engine.state.RepositionTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SlotWaiterTable;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 
 /**

@@ -3,13 +3,13 @@ package io.stowage.engine.space;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.StartAfreshDecoder;
-import io.stowage.engine.Invariant;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 
 /**

@@ -1,7 +1,6 @@
 package io.stowage.engine.space;
 
 import io.stowage.codecs.Reason;
-import io.stowage.engine.Invariant;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentManagerTable;
@@ -12,6 +11,7 @@ import io.stowage.engine.state.StagedRowTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.TakenChangeTable;
 import io.stowage.engine.state.Term;
+import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 
 /**

@@ -1,6 +1,5 @@
 package io.stowage.engine.space;
 
-import io.stowage.engine.Invariant;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.PlacedSegments;
 import io.stowage.engine.state.ChunkSpaceTable;
@@ -10,6 +9,7 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
+import io.stowage.engine.table.Invariant;
 
 /** The only code that changes a byte of any space term, and with it every sum above. Each change is O(1). */
 public final class SpaceAccounting {

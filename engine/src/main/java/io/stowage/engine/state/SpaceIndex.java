@@ -1,6 +1,6 @@
 package io.stowage.engine.state;
 
-import io.stowage.engine.Invariant;
+import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableBuffer;
 import io.stowage.engine.table.TableMemory;

@@ -1,6 +1,5 @@
 package io.stowage.engine.table;
 
-import io.stowage.engine.Invariant;
 import org.agrona.BitUtil;
 
 /**

@@ -10,7 +10,7 @@ import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
-import io.stowage.engine.LogPosition;
+import io.stowage.engine.command.LogPosition;
 import io.stowage.engine.explain.Explanation;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;

@@ -1,8 +1,7 @@
 package io.stowage.server.admin;
 
-import io.stowage.server.ServerCounters;
-import io.stowage.server.door.TlsDoor;
 import io.stowage.server.events.EventHistory;
+import io.stowage.server.tls.TlsDoor;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;

@@ -4,7 +4,7 @@ import io.stowage.server.ServerException;
 import io.stowage.server.ServerSummary;
 import io.stowage.server.cluster.service.MemberFigures;
 import io.stowage.server.cluster.start.MemberAssembly;
-import io.stowage.server.door.TlsDoor;
+import io.stowage.server.tls.TlsDoor;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package io.stowage.server.datagram;
 
 import io.stowage.codecs.wire.DatagramSeal;
-import io.stowage.server.VitalThreads;
+import io.stowage.server.lifecycle.VitalThreads;
 import io.stowage.server.session.SessionContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;

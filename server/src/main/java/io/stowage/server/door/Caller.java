@@ -2,6 +2,7 @@ package io.stowage.server.door;
 
 import io.netty.channel.Channel;
 import io.stowage.codecs.Role;
+import io.stowage.server.tls.Connections;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Set;
@@ -14,7 +15,7 @@ public final class Caller {
     private final long acceptedNs;
     private Set<Role> certified = Set.of();
 
-    Caller(final Connections connections, final Channel channel, final long acceptedNs) {
+    public Caller(final Connections connections, final Channel channel, final long acceptedNs) {
         this.connections = connections;
         this.channel = channel;
         this.address = ((InetSocketAddress) channel.remoteAddress()).getAddress();
@@ -35,11 +36,11 @@ public final class Caller {
         connections.admit(this);
     }
 
-    void certified(final Set<Role> roles) {
+    public void certified(final Set<Role> roles) {
         certified = roles;
     }
 
-    Channel channel() {
+    public Channel channel() {
         return channel;
     }
 

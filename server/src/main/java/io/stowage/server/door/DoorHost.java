@@ -173,12 +173,11 @@ public final class DoorHost implements AutoCloseable {
                 });
     }
 
-    @Nullable
-    ChunkWay chunks() {
+    public @Nullable ChunkWay chunks() {
         return chunks;
     }
 
-    void port(final int bound) {
+    public void port(final int bound) {
         port = bound;
     }
 

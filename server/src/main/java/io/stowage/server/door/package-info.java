@@ -1,8 +1,6 @@
 /**
- * The door for TLS: one TCP port for SBE frames and for JSON over HTTPS. {@link io.stowage.server.door.TlsDoor} has the port and the thread;
- * {@code FrameConnection} reads frames, and {@code FrameHandshakes} lets their senders in. Behind the door a client has an ordinary session
- * of the SDK with this host ({@code RelayedSession}), so roles, limits and order are those of Aeron. Only chunks, of which there are
- * thousands, go straight to the loop, on the way of datagrams ({@code ChunkRows}).
+ * The types of the TLS listener that appear in released signatures, and therefore keep their names and this package.
+ * The listener itself is in {@code io.stowage.server.tls}.
  */
 @NullMarked
 package io.stowage.server.door;

@@ -1,7 +1,7 @@
 package io.stowage.server.journal;
 
 import io.stowage.engine.state.RulesLevel;
-import io.stowage.server.OwnerOnly;
+import io.stowage.server.files.OwnerOnly;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

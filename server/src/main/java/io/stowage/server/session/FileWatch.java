@@ -1,6 +1,6 @@
 package io.stowage.server.session;
 
-import io.stowage.server.PeriodicTask;
+import io.stowage.server.lifecycle.PeriodicTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

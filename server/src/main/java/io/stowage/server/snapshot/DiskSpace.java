@@ -1,10 +1,10 @@
 package io.stowage.server.snapshot;
 
-import io.stowage.server.DiskFaults;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalRetention;
 import io.stowage.server.journal.ReserveFile;
+import io.stowage.server.lifecycle.DiskFaults;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

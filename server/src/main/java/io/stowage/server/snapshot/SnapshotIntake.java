@@ -1,7 +1,7 @@
 package io.stowage.server.snapshot;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.SnapshotCheck;
+import io.stowage.engine.snapshot.SnapshotCheck;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;

@@ -1,9 +1,9 @@
 package io.stowage.server.snapshot;
 
 import io.stowage.engine.Limits;
-import io.stowage.server.PeriodicTask;
 import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.journal.JournalRetention;
+import io.stowage.server.lifecycle.PeriodicTask;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;

@@ -2,7 +2,7 @@ package io.stowage.server.snapshot;
 
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
-import io.stowage.engine.SnapshotCheck;
+import io.stowage.engine.snapshot.SnapshotCheck;
 import io.stowage.engine.table.TooManyRowsException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -263,7 +263,7 @@ class LauncherIT {
 
         assertThat(second.status()).isZero();
         assertThat(second.out())
-                .contains("io.stowage.server.ServerAssembly source: shared objects file")
+                .contains("io.stowage.server.standalone.ServerAssembly source: shared objects file")
                 .as("what waits for a scrape or a recording")
                 .doesNotContain("JvmMetrics source", "BatchEvent source: file")
                 .as("machine code")

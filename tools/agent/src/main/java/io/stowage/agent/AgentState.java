@@ -7,7 +7,7 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
-import io.stowage.server.DurableFiles;
+import io.stowage.server.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

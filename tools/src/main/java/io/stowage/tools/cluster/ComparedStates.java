@@ -2,7 +2,7 @@ package io.stowage.tools.cluster;
 
 import io.aeron.CncFileDescriptor;
 import io.aeron.CommonContext;
-import io.stowage.server.ServerCounter;
+import io.stowage.server.admin.ServerCounter;
 import io.stowage.tools.settings.MemberFiles;
 import java.io.File;
 import java.nio.MappedByteBuffer;

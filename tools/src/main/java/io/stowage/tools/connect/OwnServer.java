@@ -2,10 +2,10 @@ package io.stowage.tools.connect;
 
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.NoAnswerException;
-import io.stowage.server.HostDirectory;
-import io.stowage.server.MediaDriverProcess;
-import io.stowage.server.UdpEndpoint;
 import io.stowage.server.config.Key;
+import io.stowage.server.driver.MediaDriverProcess;
+import io.stowage.server.driver.UdpEndpoint;
+import io.stowage.server.host.HostDirectory;
 import io.stowage.server.journal.MarkFile;
 import java.nio.file.Path;
 import java.util.UUID;

@@ -4,7 +4,7 @@ import io.stowage.common.text.Json;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
-import io.stowage.server.ServerErrorLog;
+import io.stowage.server.lifecycle.ServerErrorLog;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Listing;

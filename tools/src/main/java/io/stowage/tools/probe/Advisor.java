@@ -7,7 +7,7 @@ import io.stowage.probe.NetworkCards;
 import io.stowage.probe.Reading;
 import io.stowage.probe.TuningProbe;
 import io.stowage.server.CrowdedDriver;
-import io.stowage.server.SystemLimits;
+import io.stowage.server.driver.SystemLimits;
 import java.util.List;
 
 /** Says what costs a server latency on this machine, and what mends it. Changes nothing. */

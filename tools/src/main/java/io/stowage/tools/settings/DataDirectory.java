@@ -3,7 +3,7 @@ package io.stowage.tools.settings;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.ToolException;
 import io.stowage.common.text.Typed;
-import io.stowage.server.OwnerOnly;
+import io.stowage.server.files.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,14 +2,14 @@ package io.stowage.tools.settings;
 
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.ToolException;
-import io.stowage.server.DurableFiles;
-import io.stowage.server.HostDirectory;
 import io.stowage.server.MediaContext;
-import io.stowage.server.OwnerOnly;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.cluster.members.MembersQuery;
 import io.stowage.server.config.Key;
+import io.stowage.server.files.DurableFiles;
+import io.stowage.server.files.OwnerOnly;
+import io.stowage.server.host.HostDirectory;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import java.io.IOException;

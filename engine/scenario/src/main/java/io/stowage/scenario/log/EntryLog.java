@@ -2,8 +2,8 @@ package io.stowage.scenario.log;
 
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
-import io.stowage.engine.LogPosition;
 import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.LogPosition;
 import io.stowage.engine.state.RulesLevel;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;

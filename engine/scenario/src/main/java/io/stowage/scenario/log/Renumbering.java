@@ -4,7 +4,7 @@ import io.stowage.codecs.KeepAliveDecoder;
 import io.stowage.codecs.KeepAliveEncoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
-import io.stowage.engine.LogPosition;
+import io.stowage.engine.command.LogPosition;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.stowage.common.journal;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
-import io.stowage.server.LimitsFile;
+import io.stowage.server.host.LimitsFile;
 import io.stowage.server.journal.JournalStat;
 import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotStore;

@@ -8,12 +8,12 @@ import io.stowage.codecs.wire.FirstBlock;
 import io.stowage.engine.Engine;
 import io.stowage.engine.SlicedStateHash;
 import io.stowage.engine.state.RulesLevel;
-import io.stowage.server.HostDirectory;
-import io.stowage.server.LimitsFile;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSession;
+import io.stowage.server.host.HostDirectory;
+import io.stowage.server.host.LimitsFile;
 import io.stowage.server.session.Secrets;
 import org.agrona.DirectBuffer;
 
@@ -21,7 +21,7 @@ import org.agrona.DirectBuffer;
  * Holds this member's state against the others'. The {@link SlicedStateHash} is begun by each member at the same positions, with the first entry
  * of each term and where a multiple of the interval is crossed, and told to all through the log. A member that finds another hash than a majority has a state that is not
  * the log's: it stops, and leaves a mark. A member that has joined has all compare at the next entry. With its hash each tells to which level of the rules it agrees;
- * once all agree to a higher one, the leader has it raised ({@link io.stowage.server.RulesUpgrade}). Belongs to the service's thread.
+ * once all agree to a higher one, the leader has it raised ({@link io.stowage.server.host.RulesUpgrade}). Belongs to the service's thread.
  */
 public final class StateHashes {
     /** Odd, so that no two positions become the same number. */

@@ -3,7 +3,7 @@ package io.stowage.server.cluster.datagram;
 import io.stowage.codecs.ChunksHeardDecoder;
 import io.stowage.codecs.Role;
 import io.stowage.engine.Engine;
-import io.stowage.server.HostEntryFrames;
+import io.stowage.server.host.HostEntryFrames;
 import io.stowage.server.ingress.RequestScreen;
 import io.stowage.server.session.Speaker;
 import org.agrona.DirectBuffer;

@@ -1,10 +1,10 @@
 package io.stowage.server.cluster.join;
 
-import io.stowage.server.PeriodicTask;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.log.RecordedLog;
 import io.stowage.server.cluster.session.MemberCredentials;
+import io.stowage.server.lifecycle.PeriodicTask;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;

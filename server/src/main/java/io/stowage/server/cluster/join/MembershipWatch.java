@@ -2,12 +2,12 @@ package io.stowage.server.cluster.join;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
-import io.stowage.server.PeriodicTask;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.log.RecordedLog;
+import io.stowage.server.lifecycle.PeriodicTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;

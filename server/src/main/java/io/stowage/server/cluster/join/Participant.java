@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.join;
 
 import io.aeron.archive.client.AeronArchive;
-import io.stowage.server.ResourceStack;
+import io.stowage.server.lifecycle.ResourceStack;
 
 /** The part of a member that votes and records the log, as {@link JoinGate} and {@link MembershipWatch} see it. */
 public interface Participant {

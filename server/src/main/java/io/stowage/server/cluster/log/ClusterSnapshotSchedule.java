@@ -1,6 +1,6 @@
 package io.stowage.server.cluster.log;
 
-import io.stowage.server.PeriodicTask;
+import io.stowage.server.lifecycle.PeriodicTask;
 import io.stowage.server.snapshot.DiskSpace;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;

@@ -4,7 +4,7 @@ import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.exceptions.AeronException;
 import io.stowage.codecs.wire.TextReader;
-import io.stowage.server.DurableFiles;
+import io.stowage.server.files.DurableFiles;
 import io.stowage.server.journal.SyncLevel;
 import java.io.IOException;
 import java.nio.file.Files;

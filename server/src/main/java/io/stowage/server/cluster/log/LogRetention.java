@@ -2,13 +2,13 @@ package io.stowage.server.cluster.log;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
-import io.stowage.server.DiskFaults;
-import io.stowage.server.Host;
-import io.stowage.server.HostDirectory;
-import io.stowage.server.PeriodicTask;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.host.Host;
+import io.stowage.server.host.HostDirectory;
 import io.stowage.server.journal.JournalException;
+import io.stowage.server.lifecycle.DiskFaults;
+import io.stowage.server.lifecycle.PeriodicTask;
 import io.stowage.server.snapshot.DiskSpace;
 import io.stowage.server.snapshot.SnapshotException;
 import java.io.File;

@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.members;
 
-import io.stowage.server.MediaDriverProcess;
-import io.stowage.server.PeriodicTask;
+import io.stowage.server.driver.MediaDriverProcess;
+import io.stowage.server.lifecycle.PeriodicTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

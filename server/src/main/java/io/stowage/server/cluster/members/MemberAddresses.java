@@ -1,11 +1,11 @@
 package io.stowage.server.cluster.members;
 
 import io.stowage.client.AddressCache;
-import io.stowage.server.DurableFiles;
-import io.stowage.server.PeriodicTask;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.door.TlsEndpoint;
+import io.stowage.server.files.DurableFiles;
+import io.stowage.server.lifecycle.PeriodicTask;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.stowage.server.cluster.members;
 
-import io.stowage.server.PeriodicTask;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.lifecycle.PeriodicTask;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,10 +2,10 @@ package io.stowage.server.cluster.service;
 
 import io.aeron.Aeron;
 import io.stowage.engine.Engine;
-import io.stowage.server.LoopMeter;
-import io.stowage.server.ServerCounter;
-import io.stowage.server.ServerCounters;
 import io.stowage.server.admin.HostStatus;
+import io.stowage.server.admin.LoopMeter;
+import io.stowage.server.admin.ServerCounter;
+import io.stowage.server.admin.ServerCounters;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.session.Refusals;
 

@@ -1,8 +1,8 @@
 package io.stowage.server.cluster.service;
 
 import io.stowage.engine.Engine;
-import io.stowage.server.DiskNotice;
 import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.host.DiskNotice;
 import java.io.File;
 import java.util.concurrent.TimeUnit;
 

@@ -1,7 +1,5 @@
 package io.stowage.server.cluster.service;
 
-import io.stowage.server.DoorWatch;
-import io.stowage.server.ErrorRelay;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.cluster.agreement.StateHashPublisher;
 import io.stowage.server.cluster.datagram.MemberDoor;
@@ -9,6 +7,8 @@ import io.stowage.server.cluster.leadership.HandOver;
 import io.stowage.server.cluster.leadership.MaintenanceWatch;
 import io.stowage.server.cluster.members.MemberNames;
 import io.stowage.server.cluster.status.MemberStatuses;
+import io.stowage.server.host.DoorWatch;
+import io.stowage.server.lifecycle.ErrorRelay;
 import org.jspecify.annotations.Nullable;
 
 /**

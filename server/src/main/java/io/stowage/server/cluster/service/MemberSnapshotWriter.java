@@ -4,7 +4,7 @@ import static io.stowage.server.cluster.service.MemberSnapshotLayout.*;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.SnapshotCheck;
+import io.stowage.engine.snapshot.SnapshotCheck;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.cluster.session.ClusterSessions;
 import org.agrona.DirectBuffer;

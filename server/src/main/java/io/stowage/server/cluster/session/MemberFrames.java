@@ -12,7 +12,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.state.RulesLevel;
-import io.stowage.server.CredentialStatus;
+import io.stowage.server.host.CredentialStatus;
 import java.util.UUID;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;

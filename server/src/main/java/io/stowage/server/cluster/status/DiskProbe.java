@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.status;
 
-import io.stowage.server.PeriodicTask;
 import io.stowage.server.cluster.log.LossMarker;
+import io.stowage.server.lifecycle.PeriodicTask;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,0 +1,75 @@
+package io.stowage.engine.snapshot;
+
+import io.stowage.engine.state.RulesLevel;
+import java.nio.ByteOrder;
+import net.openhft.hashing.LongHashFunction;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Format of a snapshot, little endian.
+ *
+ * <pre>
+ *  header, 64 bytes
+ *   0 magic "STOWSNAP"    8 format           12 tables
+ *  16 position           24 timestamp, ms    32 commands
+ *  40 state hash         48 XXH3 of the bytes before   56 zeros
+ *  then for each table, in the order of the engine
+ *   0 length, bytes       4 zeros             8 XXH3 of the bytes
+ *  16 the used bytes of the table: header and rows up to the high water mark
+ * </pre>
+ *
+ * Indexes are derived from the rows and are not part of it. The format is that of the level of the rules, which says which tables there are and how long
+ * their rows: a program of version 0.1 reads what a newer one writes at level 1.
+ */
+public final class SnapshotLayout {
+    static final long MAGIC = 0x50414E53574F5453L;
+
+    /** Formats of levels begin above this one: those up to it are older than any released version. */
+    private static final int UNRELEASED_FORMAT = 5;
+
+    static final int MAGIC_OFFSET = 0;
+    static final int VERSION_OFFSET = MAGIC_OFFSET + Long.BYTES;
+    static final int TABLES_OFFSET = VERSION_OFFSET + Integer.BYTES;
+    static final int POSITION_OFFSET = TABLES_OFFSET + Integer.BYTES;
+    static final int TIMESTAMP_OFFSET = POSITION_OFFSET + Long.BYTES;
+    static final int COMMANDS_OFFSET = TIMESTAMP_OFFSET + Long.BYTES;
+    static final int STATE_HASH_OFFSET = COMMANDS_OFFSET + Long.BYTES;
+    static final int HEADER_HASH_OFFSET = STATE_HASH_OFFSET + Long.BYTES;
+    static final int ZEROS_OFFSET = HEADER_HASH_OFFSET + Long.BYTES;
+    static final int HEADER_LENGTH = 64;
+
+    static final int TABLE_LENGTH_OFFSET = 0;
+    static final int TABLE_ZEROS_OFFSET = TABLE_LENGTH_OFFSET + Integer.BYTES;
+    static final int TABLE_HASH_OFFSET = 8;
+    static final int TABLE_HEADER_LENGTH = 16;
+
+    private SnapshotLayout() {}
+
+    public static int format(final int level) {
+        return UNRELEASED_FORMAT + level;
+    }
+
+    /** The level of the rules at which a snapshot was taken. */
+    static int level(final DirectBuffer buffer, final int offset) {
+        return buffer.getInt(offset + VERSION_OFFSET, ByteOrder.LITTLE_ENDIAN) - UNRELEASED_FORMAT;
+    }
+
+    /** Why a snapshot of that level cannot be read; null where it can. */
+    static @Nullable String levelFault(final int level) {
+        if (level < RulesLevel.V0_1) {
+            return "its format is " + format(level) + ", older than that of any released version";
+        }
+        return level <= RulesLevel.NEWEST
+                ? null
+                : "it was taken at feature level " + level + ", and this program knows levels up to "
+                        + RulesLevel.NEWEST + "; start a newer version of Stowage";
+    }
+
+    /** Hash of a header, without what it says of itself. */
+    static long headerHash(final DirectBuffer buffer, final int offset) {
+        final byte[] hashed = new byte[HEADER_HASH_OFFSET];
+        buffer.getBytes(offset, hashed);
+        return LongHashFunction.xx3().hashBytes(hashed);
+    }
+}

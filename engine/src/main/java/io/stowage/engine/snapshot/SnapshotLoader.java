@@ -1,0 +1,124 @@
+package io.stowage.engine.snapshot;
+
+import io.stowage.engine.Limits;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
+import io.stowage.engine.table.TooManyRowsException;
+import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
+
+/** Puts a snapshot in place of all that the tables hold; see {@link SnapshotLayout}. Nothing of a damaged one is kept. */
+public final class SnapshotLoader {
+    private final DirectBuffer source;
+    private final int offset;
+    private final int length;
+
+    public SnapshotLoader(final DirectBuffer source, final int offset, final int length) {
+        this.source = source;
+        this.offset = offset;
+        this.length = length;
+    }
+
+    /** What was saved with more room than there is now goes through tables that have it, and has to fit without its gaps. */
+    public void load(final Tables tables) {
+        try {
+            loadAsSaved(tables);
+        } catch (final TooManyRowsException e) {
+            try (Tables asSaved = new Tables(limits(tables))) {
+                loadAsSaved(asSaved);
+                tables.takeOver(asSaved);
+            }
+        }
+    }
+
+    private Limits limits(final Tables tables) {
+        return new Limits(
+                rows(tables, tables.nodes),
+                rows(tables, tables.domains),
+                rows(tables, tables.pools),
+                rows(tables, tables.chunks),
+                rows(tables, tables.openReports),
+                rows(tables, tables.spaceRows),
+                rows(tables, tables.stagedRows),
+                rows(tables, tables.reservations));
+    }
+
+    private int rows(final Tables tables, final RowTable wanted) {
+        final int level = SnapshotLayout.level(source, offset);
+        int tableOffset = offset + SnapshotLayout.HEADER_LENGTH;
+        for (final RowTable table : tables.savedAt(level)) {
+            require(tableOffset + SnapshotLayout.TABLE_HEADER_LENGTH <= offset + length, "it is cut off");
+            final int tableLength =
+                    source.getInt(tableOffset + SnapshotLayout.TABLE_LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN);
+            require(tableLength >= 0 && tableLength <= offset + length - tableOffset, "it is cut off");
+            if (table.equals(wanted)) {
+                return Math.max(1, table.rowsIn(tableLength, level));
+            }
+            tableOffset += SnapshotLayout.TABLE_HEADER_LENGTH + tableLength;
+        }
+        throw new IllegalArgumentException("no snapshot has table " + wanted.name());
+    }
+
+    private void loadAsSaved(final Tables tables) {
+        checkHeader(tables);
+        final int level = SnapshotLayout.level(source, offset);
+        int tableOffset = offset + SnapshotLayout.HEADER_LENGTH;
+        tables.all.forEach(RowTable::wipe);
+        for (final RowTable table : tables.savedAt(level)) {
+            require(tableOffset + SnapshotLayout.TABLE_HEADER_LENGTH <= offset + length, "it is cut off");
+            final int tableLength =
+                    source.getInt(tableOffset + SnapshotLayout.TABLE_LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN);
+            final long hash = source.getLong(tableOffset + SnapshotLayout.TABLE_HASH_OFFSET, ByteOrder.LITTLE_ENDIAN);
+            require(source.getInt(tableOffset + SnapshotLayout.TABLE_ZEROS_OFFSET) == 0, "a table's header is damaged");
+            tableOffset += SnapshotLayout.TABLE_HEADER_LENGTH;
+            require(tableLength >= 0 && tableLength <= offset + length - tableOffset, "it is cut off");
+            table.copyFrom(source, tableOffset, tableLength, level);
+            require(table.hash(0, level) == hash, "the bytes of table " + table.name() + " are damaged");
+            tableOffset += tableLength;
+        }
+        require(tableOffset == offset + length, "something follows its end");
+        require(tables.cluster.level() == level, "its header names another feature level than its state");
+        require(
+                tables.hash() == source.getLong(offset + SnapshotLayout.STATE_HASH_OFFSET, ByteOrder.LITTLE_ENDIAN),
+                "the state hash differs");
+        tables.rebuildIndexes();
+    }
+
+    public long position() {
+        return source.getLong(offset + SnapshotLayout.POSITION_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    public long timestampMs() {
+        return source.getLong(offset + SnapshotLayout.TIMESTAMP_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    public long commands() {
+        return source.getLong(offset + SnapshotLayout.COMMANDS_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private void checkHeader(final Tables tables) {
+        require(length >= SnapshotLayout.HEADER_LENGTH, "it is cut off");
+        require(
+                source.getLong(offset + SnapshotLayout.MAGIC_OFFSET, ByteOrder.LITTLE_ENDIAN) == SnapshotLayout.MAGIC,
+                "it does not begin like one");
+        final int level = SnapshotLayout.level(source, offset);
+        final String levelFault = SnapshotLayout.levelFault(level);
+        require(levelFault == null, String.valueOf(levelFault));
+        require(
+                source.getLong(offset + SnapshotLayout.HEADER_HASH_OFFSET, ByteOrder.LITTLE_ENDIAN)
+                                == SnapshotLayout.headerHash(source, offset)
+                        && source.getLong(offset + SnapshotLayout.ZEROS_OFFSET) == 0,
+                "its header is damaged");
+        require(
+                source.getInt(offset + SnapshotLayout.TABLES_OFFSET, ByteOrder.LITTLE_ENDIAN)
+                        == tables.savedAt(level).size(),
+                "it holds another set of tables");
+    }
+
+    private static void require(final boolean condition, final String fault) {
+        if (!condition) {
+            throw new IllegalArgumentException(
+                    "the snapshot cannot be used: " + fault + "; use an older snapshot, or the journal from its start");
+        }
+    }
+}

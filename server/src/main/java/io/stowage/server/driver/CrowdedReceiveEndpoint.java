@@ -1,0 +1,167 @@
+package io.stowage.server.driver;
+
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_DATA;
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_PAD;
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_RTTM;
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_SETUP;
+
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.driver.Configuration;
+import io.aeron.driver.DataPacketDispatcher;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ReceiveChannelEndpointSupplier;
+import io.aeron.driver.media.ReceiveChannelEndpoint;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.RttMeasurementFlyweight;
+import io.aeron.protocol.SetupFlyweight;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+/**
+ * A socket that hundreds of clients publish to. Aeron takes one datagram from each socket in a turn of its loop, and a turn takes longer the
+ * more streams there are: from some hundreds on, clients send more by their heartbeats alone than would be taken. Here a turn takes
+ * whatever waits, up to a bound. Belongs to the driver's receiver.
+ */
+public final class CrowdedReceiveEndpoint extends ReceiveChannelEndpoint {
+    /** So that one socket does not keep the driver from everything else. */
+    static final int MAX_DATAGRAMS = 256;
+
+    private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
+
+    private final Received received;
+    private final DriverNews news;
+    private final DatagramFilter filter;
+    private final int port;
+
+    private CrowdedReceiveEndpoint(
+            final UdpChannel channel,
+            final DataPacketDispatcher dispatcher,
+            final AtomicCounter status,
+            final MediaDriver.Context context,
+            final Received received,
+            final DriverNews news,
+            final DatagramFilter filter) {
+        super(channel, dispatcher, status, context);
+        this.received = received;
+        this.news = news;
+        this.filter = filter;
+        this.port = channel.remoteData().getPort();
+    }
+
+    /** Makes such endpoints for one driver. */
+    public static ReceiveChannelEndpointSupplier supplier(final DriverNews news, final DatagramFilter filter) {
+        final Received received = new Received();
+        return (channel, dispatcher, status, context) ->
+                new CrowdedReceiveEndpoint(channel, dispatcher, status, context, received, news, filter);
+    }
+
+    @Override
+    public int onDataPacket(
+            final DataHeaderFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        final int taken = onData(header, buffer, length, source, transportIndex);
+        takeWhatWaits(transportIndex);
+        return taken;
+    }
+
+    @Override
+    public void onSetupMessage(
+            final SetupFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        news.heard();
+        super.onSetupMessage(header, buffer, length, source, transportIndex);
+        takeWhatWaits(transportIndex);
+    }
+
+    @Override
+    public void receiveHook(final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {
+        if (FrameDescriptor.frameType(buffer, 0) == DataHeaderFlyweight.HDR_TYPE_EXT) {
+            final ByteBuffer reply = filter.reply(port, buffer, length, source);
+            if (reply != null) {
+                sendTo(reply, source);
+            }
+        }
+    }
+
+    private int onData(
+            final DataHeaderFlyweight header,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final int transportIndex) {
+        if (!filter.accepts(port, buffer, length)) {
+            return length;
+        }
+        if (length > DataHeaderFlyweight.HEADER_LENGTH) {
+            news.heard();
+        } else if (revokesCatchUpReplay(header, buffer, length)) {
+            return length;
+        }
+        return super.onDataPacket(header, buffer, length, source, transportIndex);
+    }
+
+    /**
+     * The leader's archive revokes a catch-up replay as soon as the follower has recorded it. If the follower has not added the live log as
+     * a second destination by then, its image closes with entries that the service has not read, and the consensus module waits for the
+     * service for ever. So that heartbeat is dropped, as the network might have done: the leader stops the catch-up by a message anyway.
+     */
+    private boolean revokesCatchUpReplay(
+            final DataHeaderFlyweight header, final UnsafeBuffer buffer, final int length) {
+        return hasDestinationControl()
+                && header.streamId() == LOG_STREAM
+                && DataHeaderFlyweight.isHeartbeat(buffer, length)
+                && DataHeaderFlyweight.isRevoked(buffer);
+    }
+
+    private void takeWhatWaits(final int transportIndex) {
+        if (hasDestinationControl()) {
+            // It has several sockets, of few senders each.
+            return;
+        }
+        for (int i = 1; i < MAX_DATAGRAMS; i++) {
+            final InetSocketAddress source = receive(received.bytes);
+            if (source == null) {
+                return;
+            }
+            final int length = received.bytes.position();
+            if (isValidFrame(received.buffer, length)) {
+                receiveHook(received.buffer, length, source);
+                dispatch(length, source, transportIndex);
+            }
+        }
+    }
+
+    private void dispatch(final int length, final InetSocketAddress source, final int transportIndex) {
+        switch (FrameDescriptor.frameType(received.buffer, 0)) {
+            case HDR_TYPE_DATA, HDR_TYPE_PAD -> onData(received.data, received.buffer, length, source, transportIndex);
+            case HDR_TYPE_SETUP -> {
+                news.heard();
+                super.onSetupMessage(received.setup, received.buffer, length, source, transportIndex);
+            }
+            case HDR_TYPE_RTTM -> onRttMeasurement(received.roundTrip, received.buffer, length, source, transportIndex);
+            default -> {}
+        }
+    }
+
+    /** The datagram that is looked at, of all endpoints of a driver: they share a thread. */
+    private static final class Received {
+        private final ByteBuffer bytes =
+                BufferUtil.allocateDirectAligned(Configuration.MAX_UDP_PAYLOAD_LENGTH, BitUtil.CACHE_LINE_LENGTH);
+        private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+        private final DataHeaderFlyweight data = new DataHeaderFlyweight(buffer);
+        private final SetupFlyweight setup = new SetupFlyweight(buffer);
+        private final RttMeasurementFlyweight roundTrip = new RttMeasurementFlyweight(buffer);
+    }
+}

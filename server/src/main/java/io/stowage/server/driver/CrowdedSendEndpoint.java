@@ -1,0 +1,113 @@
+package io.stowage.server.driver;
+
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_ERR;
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_NAK;
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_SM;
+
+import io.aeron.driver.Configuration;
+import io.aeron.driver.DriverConductorProxy;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
+import io.aeron.driver.SendChannelEndpointSupplier;
+import io.aeron.driver.media.SendChannelEndpoint;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.ErrorFlyweight;
+import io.aeron.protocol.NakFlyweight;
+import io.aeron.protocol.StatusMessageFlyweight;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+/**
+ * A socket from which hundreds of streams go to one place, as those of many clients in one process do: a turn of the driver's loop takes all
+ * that was said to them and waits, not one datagram. The counterpart of {@link CrowdedReceiveEndpoint}. Belongs to the driver's sender.
+ */
+public final class CrowdedSendEndpoint extends SendChannelEndpoint {
+    private final QuietHeartbeats heartbeats = new QuietHeartbeats();
+    private final Received received;
+    private final DriverNews news;
+    private final DatagramFilter filter;
+
+    private CrowdedSendEndpoint(
+            final UdpChannel channel,
+            final AtomicCounter status,
+            final MediaDriver.Context context,
+            final Received received,
+            final DriverNews news,
+            final DatagramFilter filter) {
+        super(channel, status, context);
+        this.received = received;
+        this.news = news;
+        this.filter = filter;
+    }
+
+    /** Makes such endpoints for one driver. */
+    public static SendChannelEndpointSupplier supplier(final DriverNews news, final DatagramFilter filter) {
+        final Received received = new Received();
+        return (channel, status, context) -> new CrowdedSendEndpoint(channel, status, context, received, news, filter);
+    }
+
+    @Override
+    public int send(final ByteBuffer datagram) {
+        filter.onSend(datagram);
+        return heartbeats.isSpared(datagram) ? datagram.remaining() : super.send(datagram);
+    }
+
+    @Override
+    public void unregisterForSend(final NetworkPublication publication) {
+        heartbeats.forget(publication.sessionId());
+        super.unregisterForSend(publication);
+    }
+
+    @Override
+    public void onStatusMessage(
+            final StatusMessageFlyweight message,
+            final UnsafeBuffer buffer,
+            final int length,
+            final InetSocketAddress source,
+            final DriverConductorProxy conductor) {
+        super.onStatusMessage(message, buffer, length, source, conductor);
+        for (int i = 1; i < CrowdedReceiveEndpoint.MAX_DATAGRAMS; i++) {
+            final InetSocketAddress next = receive(received.bytes);
+            if (next == null) {
+                return;
+            }
+            final int bytes = received.bytes.position();
+            if (isValidFrame(received.buffer, bytes)) {
+                receiveHook(received.buffer, bytes, next);
+                dispatch(bytes, next, conductor);
+            }
+        }
+    }
+
+    @Override
+    public void onNakMessage(
+            final NakFlyweight message, final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {
+        news.heard();
+        super.onNakMessage(message, buffer, length, source);
+    }
+
+    private void dispatch(final int length, final InetSocketAddress source, final DriverConductorProxy conductor) {
+        switch (FrameDescriptor.frameType(received.buffer, 0)) {
+            case HDR_TYPE_SM -> super.onStatusMessage(received.status, received.buffer, length, source, conductor);
+            case HDR_TYPE_NAK -> onNakMessage(received.missing, received.buffer, length, source);
+            case HDR_TYPE_ERR -> onError(received.error, received.buffer, length, source, conductor);
+            // Measurements of round trips and Aeron's own response channels, neither of which is used.
+            default -> {}
+        }
+    }
+
+    /** The datagram that is looked at, of all endpoints of a driver: they share a thread. */
+    private static final class Received {
+        private final ByteBuffer bytes =
+                BufferUtil.allocateDirectAligned(Configuration.MAX_UDP_PAYLOAD_LENGTH, BitUtil.CACHE_LINE_LENGTH);
+        private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+        private final StatusMessageFlyweight status = new StatusMessageFlyweight(buffer);
+        private final NakFlyweight missing = new NakFlyweight(buffer);
+        private final ErrorFlyweight error = new ErrorFlyweight(buffer);
+    }
+}

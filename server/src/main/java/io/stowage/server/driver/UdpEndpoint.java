@@ -1,0 +1,81 @@
+package io.stowage.server.driver;
+
+import io.stowage.codecs.wire.HostPort;
+import io.stowage.server.ServerException;
+import io.stowage.server.session.Secrets;
+import java.io.IOException;
+import java.net.Inet6Address;
+import java.net.InetSocketAddress;
+import java.nio.channels.DatagramChannel;
+
+/**
+ * Where the server listens for clients of other processes.
+ *
+ * @param host name or address; an IPv6 address in brackets.
+ * @param port 0 for any that is free.
+ */
+public record UdpEndpoint(String host, int port) {
+    /** Said by whoever listens beyond this machine. */
+    public static final String OPEN_NETWORK =
+            "remote clients are authenticated, but Aeron traffic is neither encrypted nor"
+                    + " integrity-protected: see docs/operating/security.md for TLS and WireGuard";
+
+    public static UdpEndpoint parse(final String text) {
+        try {
+            final HostPort endpoint = HostPort.parseLenient(text);
+            return new UdpEndpoint(HostPort.bracketed(endpoint.host()), endpoint.port());
+        } catch (final IllegalArgumentException e) {
+            throw new ServerException("'" + text + "' is not an endpoint: it " + e.getMessage()
+                    + "; write it like localhost:5707 or [::1]:5707");
+        }
+    }
+
+    /** Without secrets nobody else is accepted: then nothing listens for others either, whatever is configured. */
+    public UdpEndpoint reachableWith(final Secrets secrets) {
+        return secrets.isEmpty() && !address().isUnresolved() && !isLoopback()
+                ? new UdpEndpoint(address().getAddress() instanceof Inet6Address ? "[::1]" : "127.0.0.1", port)
+                : this;
+    }
+
+    public String channel() {
+        return "aeron:udp?endpoint=" + host + ':' + port;
+    }
+
+    public boolean isLoopback() {
+        final InetSocketAddress address = address();
+        return !address.isUnresolved() && address.getAddress().isLoopbackAddress();
+    }
+
+    /** Binds the port for a moment, so that a port in use is found before a journal is read for minutes. */
+    public void requireFree() {
+        final InetSocketAddress address = address();
+        if (address.isUnresolved()) {
+            throw new ServerException(
+                    "cannot listen on '" + host + "': there is no such host; use an address of this machine");
+        }
+        try (DatagramChannel channel = DatagramChannel.open()) {
+            channel.bind(address);
+        } catch (final IOException e) {
+            throw notFree(e);
+        }
+    }
+
+    public ServerException notFree(final Exception cause) {
+        final String message = String.valueOf(cause.getMessage());
+        if (message.contains("in use")) {
+            return new ServerException(
+                    "UDP port " + port + " of " + host
+                            + " is in use; stop what uses it (another server?), or choose another port. A server at port "
+                            + (port - 1)
+                            + " takes this one for datagrams, unless its server.datagram-port names another",
+                    cause);
+        }
+        return new ServerException(
+                "cannot listen on UDP " + host + ':' + port + " (" + message + "); use an address of this machine",
+                cause);
+    }
+
+    public InetSocketAddress address() {
+        return new InetSocketAddress(HostPort.unbracketed(host), port);
+    }
+}

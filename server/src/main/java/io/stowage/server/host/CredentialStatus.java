@@ -1,0 +1,40 @@
+package io.stowage.server.host;
+
+import io.stowage.codecs.TroubleKind;
+import io.stowage.engine.state.Troubles;
+import io.stowage.engine.state.Troubles.Trouble;
+
+/**
+ * What needs attention among one server's certificates and secrets.
+ *
+ * @param certificateExpiryMs of its certificate, ms since 1970; 0: not soon.
+ * @param caExpiryMs          the earliest of its CAs, likewise.
+ * @param hasTlsFailed        whether its changed TLS files cannot be loaded.
+ * @param haveSecretsFailed   whether its changed secrets file cannot be loaded.
+ */
+public record CredentialStatus(
+        long certificateExpiryMs, long caExpiryMs, boolean hasTlsFailed, boolean haveSecretsFailed) {
+    /** Nothing needs attention. */
+    public static final CredentialStatus OK = new CredentialStatus(0, 0, false, false);
+
+    /** Whether any files cannot be loaded. */
+    public boolean hasReloadFailed() {
+        return hasTlsFailed || haveSecretsFailed;
+    }
+
+    /** Adds what {@code stowage health} shows. The subject is the member plus one, or 0 for a standalone server. */
+    public void addTo(final Troubles troubles, final int subject) {
+        final long nowMs = System.currentTimeMillis();
+        if (certificateExpiryMs != 0) {
+            troubles.add(TroubleKind.CERTIFICATE_ENDS, subject).found = certificateExpiryMs - nowMs;
+        }
+        if (caExpiryMs != 0) {
+            troubles.add(TroubleKind.CA_EXPIRES, subject).found = caExpiryMs - nowMs;
+        }
+        if (hasReloadFailed()) {
+            final Trouble trouble = troubles.add(TroubleKind.RELOAD_FAILED, subject);
+            trouble.expected = hasTlsFailed ? 1 : 0;
+            trouble.found = haveSecretsFailed ? 1 : 0;
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.stowage.server.host;
+
+import io.stowage.codecs.wire.TextReader;
+import io.stowage.engine.Limits;
+import io.stowage.server.ServerException;
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
+import io.stowage.server.files.DurableFiles;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file that says how much the engine held at most that last ran on a data directory. With other limits a journal gives another state,
+ * for other commands are refused: so a start with new ones first saves the state by those that are written here, and the tools replay
+ * by them wherever the server's configuration lies. Any thread.
+ */
+public final class LimitsFile {
+    private static final String NAME = "limits.conf";
+    private static final List<Key> KEYS = Key.ofSection("limits");
+
+    private LimitsFile() {}
+
+    /** Where it stands: the file, there or not; its lines are keys of the configuration file with their values. */
+    public static Path of(final Path directory) {
+        return directory.resolve(NAME);
+    }
+
+    /**
+     * Reads it.
+     *
+     * @return the limits; null if no server has written any.
+     * @throws ServerException if the file is there and cannot be used.
+     */
+    public static @Nullable Limits read(final Path directory) {
+        final Path file = of(directory);
+        if (!Files.exists(file)) {
+            return null;
+        }
+        final Properties values = new Properties();
+        try {
+            values.load(new StringReader(TextReader.read(file)));
+            final HostConfig config = new HostConfig();
+            for (final Key key : KEYS) {
+                config.set(
+                        key, Integer.parseInt(values.getProperty(key.path(), "").strip()));
+            }
+            return config.limits();
+        } catch (final IOException | IllegalArgumentException e) {
+            throw new ServerException(
+                    "the file " + file
+                            + ", which records the limits that this directory was written with, cannot be used ("
+                            + e.getMessage() + "); correct it, or restore it from a backup",
+                    e);
+        }
+    }
+
+    /**
+     * Writes it, unless it says the same already.
+     *
+     * @throws ServerException if it cannot be written.
+     */
+    public static void keep(final Path directory, final Limits limits) {
+        final Path file = of(directory);
+        final HostConfig config = new HostConfig().limits(limits);
+        final StringBuilder text = new StringBuilder(
+                "# What the engine held at most that last ran here; kept by the server, and read by it and by the journal's tools.\n");
+        KEYS.forEach(key -> text.append(key.path() + " = " + config.number(key) + '\n'));
+        try {
+            DurableFiles.keep(file, text);
+        } catch (final IOException e) {
+            throw new ServerException(
+                    "the file " + file + " cannot be written (" + e.getMessage()
+                            + "); check permissions and free space",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.stowage.server.lifecycle;
+
+import io.aeron.archive.client.ArchiveException;
+import io.stowage.server.HostFailedException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.agrona.ErrorHandler;
+import org.jspecify.annotations.Nullable;
+
+/** Recognises failures of the data directory's disk among other errors, and words them. Thread-safe. */
+public final class DiskFaults {
+    /** A disk with less free space counts as the cause of a failed write. */
+    public static final long FULL_BYTES = 4 << 20;
+
+    private static final String READ_ONLY = "Read-only file system";
+    private static final String IO_ERROR = "Input/output error";
+
+    private final Path directory;
+
+    /** For the disk of a data directory. */
+    public DiskFaults(final Path directory) {
+        this.directory = directory;
+    }
+
+    /** The failure to report when an access to the disk has failed with this error. */
+    public HostFailedException failure(final Throwable error) {
+        if (mentions(error, READ_ONLY)) {
+            return failure("is read-only; check the kernel log, then repair and remount the file system", error);
+        }
+        if (!mentions(error, IO_ERROR) && (isOutOfSpace(error) || isFull())) {
+            return failure("is full; free space on it", error);
+        }
+        return failure("failed (" + chain(error).toList().getLast() + "); check the disk and the kernel log", error);
+    }
+
+    /** The disk fault behind an error of any origin, or null if nothing points to the disk. */
+    public @Nullable HostFailedException behind(final Throwable error) {
+        final boolean isFileError = chain(error).anyMatch(each -> isFileError(each) || each instanceof InternalError);
+        final boolean isReadOnly = mentions(error, READ_ONLY) && !Files.isWritable(directory);
+        return isReadOnly || mentions(error, IO_ERROR) || isArchiveFull(error) || (isFileError && isFull())
+                ? failure(error)
+                : null;
+    }
+
+    /**
+     * The error handler for Aeron's archive and consensus module. After a failed write or flush, they abandon the recording and retry
+     * elections forever, so this handler stops the host.
+     */
+    public ErrorHandler escalatingTo(final ErrorHandler errors) {
+        return error -> errors.onError(
+                isArchiveFull(error) || isOfRecording(error) || chain(error).anyMatch(DiskFaults::isFileError)
+                        ? failure(error)
+                        : error);
+    }
+
+    public boolean isFull() {
+        final File file = directory.toFile();
+        return file.getTotalSpace() > 0 && file.getUsableSpace() < FULL_BYTES;
+    }
+
+    private HostFailedException failure(final String what, final Throwable error) {
+        return new HostFailedException("the disk of " + directory + ' ' + what, error);
+    }
+
+    /** Not network errors, which are subclasses, nor a missing file: a peer may ask for log that has just been deleted. */
+    private static boolean isFileError(final Throwable error) {
+        return error.getClass() == IOException.class || error.getClass() == FileSystemException.class;
+    }
+
+    private static boolean isOfRecording(final Throwable error) {
+        // An interrupt closes the file, which is no fault of the disk.
+        return chain(error).noneMatch(ClosedByInterruptException.class::isInstance)
+                && Arrays.stream(error.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals("io.aeron.archive.RecordingWriter"));
+    }
+
+    private static boolean isOutOfSpace(final Throwable error) {
+        return isArchiveFull(error) || mentions(error, "No space left on device");
+    }
+
+    private static boolean isArchiveFull(final Throwable error) {
+        return chain(error)
+                .anyMatch(each -> each instanceof ArchiveException refused
+                        && refused.errorCode() == ArchiveException.STORAGE_SPACE);
+    }
+
+    private static boolean mentions(final Throwable error, final String text) {
+        return chain(error).anyMatch(each -> String.valueOf(each.getMessage()).contains(text));
+    }
+
+    private static Stream<Throwable> chain(final Throwable error) {
+        final Throwable cause = error.getCause();
+        return cause == null ? Stream.of(error) : Stream.concat(Stream.of(error), chain(cause));
+    }
+}

@@ -1,0 +1,131 @@
+package io.stowage.server.standalone;
+
+import io.stowage.engine.Engine;
+import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.LogPosition;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.admin.LoopMeter;
+import io.stowage.server.admin.StateQueries;
+import io.stowage.server.events.EventHistory;
+import io.stowage.server.events.EventRecorder;
+import io.stowage.server.host.DiskNotice;
+import io.stowage.server.ingress.JournalState;
+import io.stowage.server.ingress.RequestBatch;
+import io.stowage.server.journal.JournalAppender;
+import java.nio.file.Path;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Log, then apply, then answer: writes a batch into the journal, and only then gives it to the engine. Belongs to the server's
+ * thread.
+ */
+final class CommandLog implements JournalState, RequestBatch.Handler {
+    private final JournalAppender appender;
+    private final Engine engine;
+    private final EventRecorder recorder;
+    private final LoopMeter meter;
+    private final long neededBytes;
+    private final DiskNotice disk;
+    private ReplySink sink = ReplySink.NONE;
+    private long timestampMs;
+    private long position;
+
+    CommandLog(
+            final JournalAppender appender,
+            final Engine engine,
+            final @Nullable EventHistory events,
+            final LoopMeter meter,
+            final Path directory,
+            final long neededBytes) {
+        this.appender = appender;
+        this.engine = engine;
+        this.recorder = new EventRecorder(engine, events);
+        this.meter = meter;
+        this.neededBytes = neededBytes;
+        this.disk = new DiskNotice(engine, DiskNotice.ALONE, directory, neededBytes);
+        checkSpace();
+    }
+
+    /** Writes and applies the batch that was begun at a time, sends its replies, and clears it. */
+    int process(final RequestBatch batch, final ReplySink replies, final long beganNs) {
+        final int requests = batch.requestCount();
+        if (requests == 0) {
+            return 0;
+        }
+        meter.begin(beganNs);
+        if (batch.commandCount() > 0) {
+            appender.commit();
+        }
+        meter.journaled();
+        apply(batch, replies);
+        meter.applied(batch.commandCount(), requests, position);
+        batch.clear();
+        return requests;
+    }
+
+    /** From level 2 of the rules on the log's time follows a clock that is set back; before, it would count as silence of all chunks. */
+    void readClock(final RequestBatch batch) {
+        batch.readClock(engine.level() >= RulesLevel.V0_2);
+    }
+
+    /** Nobody waits: what the next command is likely to need may be done ahead. */
+    void prepareNext() {
+        appender.prefetch();
+        engine.speculate();
+    }
+
+    /** Other threads of this process may read the state between two batches. */
+    int answer(final StateQueries queries) {
+        return queries.answer(engine);
+    }
+
+    private void apply(final RequestBatch batch, final ReplySink replies) {
+        sink = replies;
+        timestampMs = batch.timestampMs();
+        position = engine.position();
+        batch.forEach(this);
+        // What was applied is what is in the journal, to the byte.
+        if (position != appender.position()) {
+            throw new IllegalStateException("the state is at position " + position + " but the journal at "
+                    + appender.position() + "; restart the server to replay the journal");
+        }
+    }
+
+    @Override
+    public void onCommand(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
+        position = LogPosition.after(position, length);
+        recorder.apply(position, timestampMs, sessionId, buffer, offset, length, sink);
+    }
+
+    @Override
+    public void onQuery(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
+        engine.onQuery(sessionId, buffer, offset, length, sink);
+    }
+
+    /** Asks the file system for its free space; cheap enough for every second, too dear for every batch. */
+    boolean checkSpace() {
+        disk.tell(appender.checkSpace(), appender.freeBytes());
+        return appender.hasSpace();
+    }
+
+    @Override
+    public boolean hasSpace() {
+        return appender.hasSpace();
+    }
+
+    @Override
+    public long neededBytes() {
+        return neededBytes;
+    }
+
+    @Override
+    public long freeBytes() {
+        return appender.freeBytes();
+    }
+
+    @Override
+    public long position() {
+        return engine.position();
+    }
+}

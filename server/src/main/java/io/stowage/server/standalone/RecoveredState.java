@@ -1,0 +1,209 @@
+package io.stowage.server.standalone;
+
+import io.stowage.engine.Engine;
+import io.stowage.engine.Limits;
+import io.stowage.engine.ReplySink;
+import io.stowage.engine.state.RulesLevel;
+import io.stowage.server.ServerException;
+import io.stowage.server.StandaloneServer;
+import io.stowage.server.UpgradePolicy;
+import io.stowage.server.admin.HostStatus;
+import io.stowage.server.admin.LoopMeter;
+import io.stowage.server.host.HostDirectory;
+import io.stowage.server.host.LimitsFile;
+import io.stowage.server.host.NewChunkIds;
+import io.stowage.server.host.RulesUpgrade;
+import io.stowage.server.ingress.RequestBatch;
+import io.stowage.server.journal.Journal;
+import io.stowage.server.journal.JournalAppender;
+import io.stowage.server.journal.JournalDurability;
+import io.stowage.server.journal.JournalReader;
+import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.replay.JournalReplay;
+import io.stowage.server.replay.ReplayProgress;
+import io.stowage.server.snapshot.SnapshotMaker;
+import io.stowage.server.snapshot.SnapshotStore;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The newest snapshot loaded, the journal behind it replayed, and the log ready to go on. A new directory gets its {@code ClusterStart}; every
+ * start ends the sessions of the run before.
+ *
+ * @param engine    with the state of the journal; to be closed.
+ * @param log       for what comes next.
+ * @param batch     that the loop fills.
+ * @param entries   what the host itself has to write next.
+ * @param meter     times the batches of the log.
+ * @param clusterId of the directory.
+ */
+record RecoveredState(
+        Engine engine, CommandLog log, RequestBatch batch, HostEntries entries, LoopMeter meter, UUID clusterId) {
+    private static final Logger LOGGER = LoggerFactory.getLogger(RecoveredState.class);
+
+    static RecoveredState open(final StandaloneServer.Context ctx, final Journal journal, final HostStatus status) {
+        final ReplayProgress progress = toldProgress(journal, status);
+        final String cut = journal.recovery().message();
+        if (cut != null) {
+            LOGGER.warn("{}", cut);
+        }
+        HostDirectory.requireNothingLost(ctx.directory(), journal);
+        final long changed = settleOldLimits(ctx, journal);
+        final Engine engine = restore(ctx);
+        boolean isOpen = false;
+        try {
+            if (engine.position() < changed) {
+                throw new ServerException("the snapshot at position " + changed
+                        + ", where the limits were changed, cannot be loaded; start with the old limits, which are recorded in "
+                        + LimitsFile.of(ctx.directory()));
+            }
+            replay(ctx, journal, engine, progress);
+            HostDirectory.requireSound(ctx, engine);
+            final UUID clusterId = clusterOf(ctx, engine);
+            final long high = clusterId.getMostSignificantBits();
+            final long low = clusterId.getLeastSignificantBits();
+            final JournalAppender appender = journal.appender();
+            final HostEntries entries = new HostEntries();
+            final LoopMeter meter = new LoopMeter(ctx.nanoClock(), status.batchTimes());
+            final CommandLog log = new CommandLog(
+                    appender,
+                    engine,
+                    status.events(),
+                    meter,
+                    ctx.directory(),
+                    ctx.journal().minFreeBytes());
+            final RequestBatch batch =
+                    new RequestBatch(appender, ctx.epochClock(), engine.timestampMs(), ctx.maxBatchCommands());
+            if (!engine.isStarted()) {
+                entries.addClusterStart(
+                        batch, high, low, ctx.sessions().random().nextLong());
+                if (ctx.startAfresh().length > 0) {
+                    entries.addStartAfresh(batch, firstChunkAfresh(ctx, engine), ctx.startAfresh());
+                }
+            }
+            final RulesUpgrade upgrade = new RulesUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
+            upgrade.markLoaded();
+            final int level = upgrade.raiseAlone((raised, release) -> entries.addRaiseLevel(batch, raised, release));
+            final boolean isCopy = journal.lock().isCopy() && engine.isStarted();
+            final boolean canRaiseIds = level >= RulesLevel.V0_3;
+            if (isCopy && canRaiseIds) {
+                LOGGER.info(
+                        "{} is a copy, or may have lost commands: chunks that it does not know keep their ids, and new chunks get higher ids",
+                        ctx.directory());
+                entries.addRaiseChunkIds(batch, firstNewChunk(ctx, engine));
+            } else if (isCopy) {
+                LOGGER.warn(
+                        "{} is a copy, and upgrade.level = hold keeps a feature level that cannot handle that:"
+                                + " chunks that joined since it was made may get each other's ids; remove the setting before they start",
+                        ctx.directory());
+            }
+            engine.levelHeldBy(ctx.upgradePolicy() == UpgradePolicy.HOLD ? Long.MIN_VALUE : 0);
+            entries.addAllSessionsClosed(batch);
+            log.process(batch, ReplySink.NONE, ctx.nanoClock().nanoTime());
+            if (ctx.journal().syncLevel() == SyncLevel.PROCESS) {
+                // The mark must not get ahead of the cluster's identity and the raised chunk ids.
+                JournalDurability.force(ctx.directory(), journal.recovery().position());
+            }
+            journal.lock().cluster(high, low);
+            if (!isCopy || canRaiseIds) {
+                journal.lock().sign();
+            }
+            if (changed > 0) {
+                new SnapshotStore(ctx.directory()).changeLimits(changed);
+            }
+            LimitsFile.keep(ctx.directory(), ctx.limits());
+            isOpen = true;
+            return new RecoveredState(engine, log, batch, entries, meter, clusterId);
+        } finally {
+            if (!isOpen) {
+                engine.close();
+            }
+        }
+    }
+
+    /**
+     * What was refused or granted under other limits must not be decided anew: the state is saved by these before the new ones count. Gives back
+     * the position up to which the old ones do; 0 where nothing changes.
+     */
+    private static long settleOldLimits(final StandaloneServer.Context ctx, final Journal journal) {
+        final Limits before = LimitsFile.read(ctx.directory());
+        final long end = journal.recovery().position();
+        if (before == null || before.equals(ctx.limits()) || end == 0) {
+            return 0;
+        }
+        final SnapshotStore store = new SnapshotStore(ctx.directory());
+        if (store.newestPosition() < end) {
+            LOGGER.info("the limits have changed: first saving the state at position {} with the old limits", end);
+            new SnapshotMaker(ctx.directory(), before)
+                    .make(ReplayProgress.NONE)
+                    .warnings()
+                    .forEach(LOGGER::warn);
+        }
+        return end;
+    }
+
+    private static ReplayProgress toldProgress(final Journal journal, final HostStatus status) {
+        final AtomicLong replayed = new AtomicLong();
+        final long end = journal.recovery().position();
+        status.waitsFor(() -> "the journal to be replayed: " + replayed + " of " + end + " bytes done");
+        return (entries, position, timestampMs) -> replayed.set(position);
+    }
+
+    private static Engine restore(final StandaloneServer.Context ctx) {
+        final SnapshotStore store = new SnapshotStore(ctx.directory());
+        store.deleteUnfinished();
+        final SnapshotStore.Restored restored = store.restore(ctx.limits());
+        restored.warnings().forEach(LOGGER::warn);
+        if (restored.engine().position() > 0) {
+            LOGGER.info("loaded the snapshot at position {}", restored.engine().position());
+        }
+        return restored.engine();
+    }
+
+    private static void replay(
+            final StandaloneServer.Context ctx,
+            final Journal journal,
+            final Engine engine,
+            final ReplayProgress progress) {
+        final long startNs = ctx.nanoClock().nanoTime();
+        try (JournalReader reader = journal.reader(engine.position())) {
+            final JournalReplay.Result result = JournalReplay.run(reader, engine, JournalReplay.TO_THE_END, progress);
+            if (result.entries() > 0) {
+                LOGGER.info(
+                        "replayed {} entries to position {} in {} ms",
+                        result.entries(),
+                        result.position(),
+                        TimeUnit.NANOSECONDS.toMillis(ctx.nanoClock().nanoTime() - startNs));
+            }
+        }
+    }
+
+    private static long firstNewChunk(final StandaloneServer.Context ctx, final Engine engine) {
+        return NewChunkIds.first(engine, ctx.epochClock().time(), ctx.sessions().random());
+    }
+
+    /** Rules that are held take back only ids below the first new one, so there each start has to begin above the one before. */
+    private static long firstChunkAfresh(final StandaloneServer.Context ctx, final Engine engine) {
+        return ctx.upgradePolicy() == UpgradePolicy.HOLD
+                ? NewChunkIds.byClock(ctx.epochClock().time())
+                : firstNewChunk(ctx, engine);
+    }
+
+    private static UUID clusterOf(final StandaloneServer.Context ctx, final Engine engine) {
+        if (engine.isStarted()) {
+            return new UUID(engine.clusterHigh(), engine.clusterLow());
+        }
+        final UUID wanted = ctx.clusterId();
+        return wanted != null ? wanted : newCluster(ctx);
+    }
+
+    /** A random UUID, version 4, from the configured source. */
+    private static UUID newCluster(final StandaloneServer.Context ctx) {
+        final long high = (ctx.sessions().random().nextLong() & ~0xF000L) | 0x4000L;
+        final long low = (ctx.sessions().random().nextLong() & ~(3L << 62)) | (1L << 63);
+        return new UUID(high, low);
+    }
+}

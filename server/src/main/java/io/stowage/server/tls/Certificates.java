@@ -1,0 +1,180 @@
+package io.stowage.server.tls;
+
+import io.stowage.client.StowageException;
+import io.stowage.client.TlsFiles;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.Framing;
+import io.stowage.server.ServerException;
+import io.stowage.server.config.Key;
+import io.stowage.server.door.ListenerSettings;
+import io.stowage.server.session.FileWatch;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.naming.NamingException;
+import javax.naming.directory.Attribute;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What the door shows and whom it trusts, as its files have it now. New files count for new connections; open ones stay. Any thread. */
+final class Certificates implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(Certificates.class);
+    private static final String[] PROTOCOLS = {Framing.PROTOCOL, "http/1.1", "http/1.0"};
+
+    /** Tickets carry what resuming needs; the JDK would keep twenty thousand sessions beside them. */
+    private static final int CACHED_SESSIONS = 64;
+
+    private final TlsFiles files;
+
+    /** Where commands look for the CA. It is optional, and only its expiry matters here. */
+    private final Path issuerFile;
+
+    private final FileWatch watch;
+    private volatile SSLContext context;
+    private volatile Instant expiry = Instant.EPOCH;
+    private volatile @Nullable Instant caExpiry;
+    private volatile CertificateNames names = new CertificateNames(List.of(), List.of());
+
+    /** @throws ServerException if the files cannot be used. */
+    Certificates(final ListenerSettings ctx) {
+        final String authorities = ctx.config().text(Key.TLS_CLIENT_CA).strip();
+        files = new TlsFiles(
+                authorities.isEmpty() ? null : file(ctx, Key.TLS_CLIENT_CA),
+                file(ctx, Key.TLS_CERTIFICATE),
+                file(ctx, Key.TLS_KEY));
+        issuerFile = ctx.directory().resolve("ca.crt");
+        final List<Path> watched = Stream.of(files.ca(), files.certificate(), files.key(), issuerFile)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+        watch = new FileWatch("stowage-tls-files", watched, true, this::readAgain);
+        try {
+            context = read();
+        } catch (final StowageException unusable) {
+            throw new ServerException("tls.endpoint is set, but " + unusable.getMessage(), unusable);
+        }
+        watch.start();
+    }
+
+    private static Path file(final ListenerSettings ctx, final Key key) {
+        return ctx.directory().resolve(ctx.config().text(key).strip());
+    }
+
+    /** When the first of the door's own certificates ends. */
+    Instant expiry() {
+        return expiry;
+    }
+
+    /** The earliest expiry among the CAs for clients and the CA of the listener's certificate; null if none is known. */
+    @Nullable
+    Instant caExpiry() {
+        return caExpiry;
+    }
+
+    CertificateNames names() {
+        return names;
+    }
+
+    boolean hasReloadFailed() {
+        return watch.hasFailed();
+    }
+
+    SSLEngine newEngine() {
+        final SSLEngine engine = context.createSSLEngine();
+        engine.setUseClientMode(false);
+        final SSLParameters parameters = engine.getSSLParameters();
+        parameters.setProtocols(new String[] {TlsFiles.VERSION});
+        parameters.setApplicationProtocols(PROTOCOLS);
+        // Without authorities of its own the door would believe all that the JVM does.
+        parameters.setWantClientAuth(files.ca() != null);
+        engine.setSSLParameters(parameters);
+        return engine;
+    }
+
+    /** The roles that the organisational units of a client's certificate name. */
+    static Set<Role> rolesOf(final SSLSession session) {
+        final Set<Role> roles = EnumSet.noneOf(Role.class);
+        try {
+            for (final Rdn part : new LdapName(session.getPeerPrincipal().getName()).getRdns()) {
+                final Attribute units = part.toAttributes().get("OU");
+                for (int i = 0; units != null && i < units.size(); i++) {
+                    roles.addAll(roleOf(String.valueOf(units.get(i))));
+                }
+            }
+        } catch (final SSLPeerUnverifiedException | NamingException none) {
+            return EnumSet.noneOf(Role.class);
+        }
+        return roles;
+    }
+
+    /** As the files of secrets are named. */
+    private static Set<Role> roleOf(final String unit) {
+        return switch (unit.strip().toLowerCase(Locale.ROOT).replaceAll("[ _]", "-")) {
+            case "operator" -> Set.of(Role.OPERATOR);
+            case "extent-manager" -> Set.of(Role.EXTENT_MANAGER);
+            case "service-manager" -> Set.of(Role.SERVICE_MANAGER);
+            case "agent", "chunk" -> Set.of(Role.CHUNK);
+            default -> Set.of();
+        };
+    }
+
+    private SSLContext read() {
+        final SSLContext read = files.read();
+        read.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
+        final List<X509Certificate> chain = files.chain();
+        final Stream<Instant> ofClients = certificatesIn(files.ca()).stream().map(Certificates::endOf);
+        caExpiry = Stream.concat(ofClients, issuerExpiry(chain.getLast()).stream())
+                .min(Instant::compareTo)
+                .orElse(null);
+        expiry = chain.stream().map(Certificates::endOf).min(Instant::compareTo).orElseThrow();
+        names = CertificateNames.of(chain.getFirst());
+        return read;
+    }
+
+    /** A bundle may hold a CA in several editions, of which one valid is enough. */
+    private Optional<Instant> issuerExpiry(final X509Certificate issued) {
+        try {
+            return certificatesIn(issuerFile).stream()
+                    .filter(ca ->
+                            !ca.equals(issued) && ca.getSubjectX500Principal().equals(issued.getIssuerX500Principal()))
+                    .map(Certificates::endOf)
+                    .max(Instant::compareTo);
+        } catch (final StowageException absent) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<X509Certificate> certificatesIn(final @Nullable Path file) {
+        return new TlsFiles(null, file, null).chain();
+    }
+
+    @SuppressWarnings("JavaUtilDate") // A certificate tells no other.
+    private static Instant endOf(final X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant();
+    }
+
+    private void readAgain() {
+        context = read();
+        LOGGER.info("the TLS files have changed and were reloaded: the certificate expires at {}", expiry);
+    }
+
+    @Override
+    public void close() {
+        watch.close();
+    }
+}

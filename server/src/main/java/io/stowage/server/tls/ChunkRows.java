@@ -1,0 +1,118 @@
+package io.stowage.server.tls;
+
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.server.datagram.DatagramHost;
+import io.stowage.server.datagram.DatagramLink;
+import io.stowage.server.door.DoorHost;
+import io.stowage.server.session.Refusal;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.MessageHandler;
+
+/** The sessions of chunks at the door: a row each, and the rings of datagrams to the loop and back. Belongs to the door's thread. */
+final class ChunkRows implements MessageHandler {
+    private static final int AT_A_TIME = 256;
+
+    /** As in a datagram; the ring takes no frame of any length. */
+    private static final int MAX_FRAME_LENGTH = 64 << 10;
+
+    private final DatagramLink link;
+    private final DatagramHost host;
+    private final int maxSessions;
+    private final Long2ObjectHashMap<Row> byId = new Long2ObjectHashMap<>();
+
+    /** A leader opens its way into the log only when the first chunk comes. */
+    private final Deque<Row> waiting = new ArrayDeque<>();
+
+    private final class Row implements DoorSession.Way {
+        private final DoorSession session;
+        private long id;
+
+        Row(final DoorSession session) {
+            this.session = session;
+        }
+
+        @Override
+        public boolean offer(final DirectBuffer buffer, final int offset, final int length) {
+            return link.request(id, session.claim.sender(), buffer, offset, length);
+        }
+
+        @Override
+        public void close() {
+            if (byId.remove(id) == null) {
+                waiting.remove(this);
+            }
+            link.sessionCount(byId.size());
+        }
+    }
+
+    ChunkRows(final DoorHost.ChunkWay way, final int maxSessions) {
+        this.link = way.link().branch();
+        this.host = way.host();
+        this.maxSessions = maxSessions;
+    }
+
+    boolean isEmpty() {
+        return byId.isEmpty() && waiting.isEmpty();
+    }
+
+    /** Opens it with the next poll that can. */
+    DoorSession.Way add(final DoorSession session) {
+        final Row row = new Row(session);
+        waiting.add(row);
+        return row;
+    }
+
+    int poll() {
+        int work = 0;
+        for (; !waiting.isEmpty() && host.isServing(); work++) {
+            open(waiting.remove());
+        }
+        return work + link.pollAnswers(this, AT_A_TIME);
+    }
+
+    private void open(final Row row) {
+        final DoorSession session = row.session;
+        if (byId.size() >= maxSessions) {
+            session.connection.end(
+                    session,
+                    new Refusal(
+                            ResultCode.BUSY,
+                            Reason.TOO_MANY_SESSIONS,
+                            "the server has reached its limit of " + maxSessions
+                                    + " chunks over TLS; raise limits.chunks"));
+            return;
+        }
+        row.id = host.newSessionId();
+        byId.put(row.id, row);
+        link.sessionCount(byId.size());
+        session.connection.open(session, Math.min(host.maxCommandLength(), MAX_FRAME_LENGTH));
+    }
+
+    /** The loop answers, or tells of an event. */
+    @Override
+    public void onMessage(final int kind, final MutableDirectBuffer buffer, final int index, final int length) {
+        final long to = buffer.getLong(index);
+        if (kind == DatagramLink.REPLY) {
+            final Row row = byId.get(to);
+            if (row != null) {
+                send(row.session, buffer, index, length);
+            }
+            return;
+        }
+        for (final Row row : byId.values()) {
+            if (to == 0 || to == Integer.toUnsignedLong(row.session.claim.sender())) {
+                send(row.session, buffer, index, length);
+            }
+        }
+    }
+
+    private static void send(final DoorSession session, final DirectBuffer buffer, final int index, final int length) {
+        session.connection.send(
+                session.stream, buffer, index + DatagramLink.ANSWER_OFFSET, length - DatagramLink.ANSWER_OFFSET);
+    }
+}

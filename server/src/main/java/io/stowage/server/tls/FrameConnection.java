@@ -1,0 +1,341 @@
+package io.stowage.server.tls;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.stowage.codecs.ChallengeResponseDecoder;
+import io.stowage.codecs.ConnectRequestDecoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SessionCloseDecoder;
+import io.stowage.codecs.SessionKeepAliveDecoder;
+import io.stowage.codecs.wire.Framing;
+import io.stowage.engine.Engine;
+import io.stowage.server.door.Caller;
+import io.stowage.server.door.DoorHost;
+import io.stowage.server.session.EndReason;
+import io.stowage.server.session.Refusal;
+import io.stowage.server.session.SessionContext;
+import java.util.ArrayList;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection that speaks in frames: cuts them out of its bytes, and gives each to the session of its stream. Only whole frames pass, so a
+ * connection that is cut leaves no half of a command behind. While the host pushes back nothing more is read, and TCP tells the client.
+ * An idle one holds no buffer. Belongs to the door's thread.
+ */
+final class FrameConnection extends ChannelInboundHandlerAdapter {
+    /** Enough for a handshake: a stranger cannot make the door keep more. */
+    static final int MAX_STRANGER_FRAME = 1 << 10;
+
+    private static final int WRITE_LENGTH = 16 << 10;
+    private static final Refusal NOT_FRAMED = new Refusal(
+            ResultCode.MALFORMED,
+            Reason.NONE,
+            "each frame needs a Simple Open Framing Header before it: its length and 0xEB50, big-endian");
+    private static final Refusal NO_SESSION = new Refusal(
+            ResultCode.NOT_READY, Reason.NONE, "the first frames have to be ConnectRequest and ChallengeResponse");
+
+    private final FrameSide side;
+    private final DoorHost host;
+    private final FrameHandshakes handshakes;
+    private final SessionContext settings;
+    private final int maxCommandLength;
+    private final Caller caller;
+    private final Channel channel;
+    private final Framing framing = new Framing();
+    private final UnsafeBuffer inView = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer outView = new UnsafeBuffer(0, 0);
+    private final Int2ObjectHashMap<DoorSession> sessions = new Int2ObjectHashMap<>();
+    private ByteBuf in = Unpooled.EMPTY_BUFFER;
+    private @Nullable ByteBuf out;
+    private int unprovedCount;
+    private long lastSessionNs;
+    private boolean isProved;
+    private boolean isStalled;
+    private boolean isAttended;
+    private boolean isUnflushed;
+    private boolean isClosing;
+
+    FrameConnection(final FrameSide side, final FrameHandshakes handshakes, final DoorHost host, final Caller caller) {
+        this.side = side;
+        this.host = host;
+        this.handshakes = handshakes;
+        this.settings = host.context().sessions();
+        this.maxCommandLength = host.context().maxCommandBytes();
+        this.caller = caller;
+        this.channel = caller.channel();
+        this.lastSessionNs = side.nowNs();
+    }
+
+    Caller caller() {
+        return caller;
+    }
+
+    @Override
+    public void channelRead(final ChannelHandlerContext context, final Object message) {
+        in = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(context.alloc(), in, (ByteBuf) message);
+        takeFrames();
+    }
+
+    @Override
+    public void channelWritabilityChanged(final ChannelHandlerContext context) {
+        if (isStalled) {
+            askForAttention();
+        }
+    }
+
+    @Override
+    public void channelInactive(final ChannelHandlerContext context) {
+        isClosing = true;
+        new ArrayList<>(sessions.values()).forEach(this::forget);
+        side.remove(this);
+        dropInput();
+        if (out != null) {
+            out.release();
+            out = null;
+        }
+    }
+
+    private int takeFrames() {
+        final int available = in.readableBytes();
+        inView.wrap(in.nioBuffer());
+        int start = 0;
+        boolean isTaken = true;
+        while (isTaken && !isClosing) {
+            final int limit = isProved ? maxCommandLength : MAX_STRANGER_FRAME;
+            final Framing.Found found = framing.read(inView, start, available - start, limit);
+            if (found == Framing.Found.PART) {
+                break;
+            }
+            if (found != Framing.Found.MESSAGE) {
+                close(found == Framing.Found.GARBAGE ? NOT_FRAMED : tooLong(limit));
+            } else {
+                isTaken = mayBeAnswered()
+                        && onFrame(framing.stream(), start + framing.prefixLength(), framing.frameLength());
+                start += isTaken ? (int) framing.messageLength() : 0;
+            }
+        }
+        inView.wrap(0, 0);
+        if (isClosing || start == available) {
+            dropInput();
+        } else if (in.skipBytes(start).refCnt() == 1) {
+            in.discardSomeReadBytes();
+        }
+        stall(!isTaken);
+        return start > 0 ? 1 : 0;
+    }
+
+    /** A stranger has no queue for replies: a thousand of them would take a gigabyte. It is heard again when it has read. */
+    private boolean mayBeAnswered() {
+        return isProved || channel.isWritable();
+    }
+
+    private Refusal tooLong(final int limit) {
+        return new Refusal(
+                ResultCode.MALFORMED,
+                Reason.LIMIT_REACHED,
+                "a message of " + framing.messageLength() + " bytes is too long: a frame may have " + limit
+                        + (isProved ? "; send a smaller request" : " before a session is open"));
+    }
+
+    private void dropInput() {
+        in.release();
+        in = Unpooled.EMPTY_BUFFER;
+    }
+
+    private void stall(final boolean isPushedBack) {
+        if (isStalled != isPushedBack) {
+            isStalled = isPushedBack;
+            channel.config().setAutoRead(!isPushedBack);
+            // Whoever was not listened to was not silent.
+            sessions.values().forEach(session -> session.heardNs = side.nowNs());
+        }
+        if (isStalled && mayBeAnswered()) {
+            askForAttention();
+        }
+    }
+
+    /** False where the frame has to wait. */
+    private boolean onFrame(final int stream, final int offset, final int length) {
+        final int templateId = Engine.templateId(inView, offset, length);
+        if (templateId == ConnectRequestDecoder.TEMPLATE_ID) {
+            if (!handshakes.onRequest(this, stream, inView, offset, length)) {
+                close(NO_SESSION);
+            }
+            return true;
+        }
+        final DoorSession session = sessions.get(stream);
+        final DoorSession.Way way = session == null ? null : session.way;
+        if (session == null || way == null) {
+            // A client that is known may have sent it before it heard of its session's end.
+            if ((session == null || !handshakes.onProof(session, inView, offset, length)) && !isProved) {
+                close(NO_SESSION);
+            }
+            return true;
+        }
+        if (!host.hasLedSince(session.beganNs)) {
+            end(session, FrameSide.LEADS_NO_LONGER);
+            return true;
+        }
+        if (!session.isOpen()) {
+            return false;
+        }
+        session.heardNs = side.nowNs();
+        switch (templateId) {
+            case SessionKeepAliveDecoder.TEMPLATE_ID -> send(stream, inView, offset, length);
+            case SessionCloseDecoder.TEMPLATE_ID -> forget(session);
+            case ChallengeResponseDecoder.TEMPLATE_ID -> {}
+            default -> {
+                if (length <= session.maxFrameLength) {
+                    return way.offer(inView, offset, length);
+                }
+                end(session, tooLong(session.maxFrameLength));
+            }
+        }
+        return true;
+    }
+
+    /** A session asks to be opened, in place of any that its stream has. */
+    void begin(final DoorSession session) {
+        final DoorSession before = sessions.get(session.stream);
+        if (before != null) {
+            handshakes.tell(this, before, refusalOf(EndReason.SUPERSEDED));
+            forget(before);
+        }
+        sessions.put(session.stream, session);
+        unprovedCount++;
+    }
+
+    /** Sessions that are not open yet. */
+    int unprovedCount() {
+        return unprovedCount;
+    }
+
+    /** Somebody has proved a role on this connection. */
+    void proved() {
+        isProved = true;
+        caller.admit();
+    }
+
+    void open(final DoorSession session, final int maxFrameLength) {
+        session.maxFrameLength = Math.min(maxFrameLength, maxCommandLength);
+        session.heardNs = side.nowNs();
+        unprovedCount--;
+        handshakes.tell(this, session, null);
+    }
+
+    /** Refuses a session or closes it, and tells why. */
+    void end(final DoorSession session, final Refusal why) {
+        handshakes.tell(this, session, why);
+        forget(session);
+        // Whoever goes on sending into it has not read this, and has to feel it.
+        isClosing |= sessions.isEmpty() && session.isOpen();
+    }
+
+    void endSessions(final Refusal why) {
+        new ArrayList<>(sessions.values()).forEach(session -> end(session, why));
+    }
+
+    private void forget(final DoorSession session) {
+        if (sessions.remove(session.stream, session)) {
+            unprovedCount -= session.isOpen() ? 0 : 1;
+            lastSessionNs = session.way == null ? lastSessionNs : side.nowNs();
+            if (session.way != null) {
+                session.way.close();
+            }
+        }
+    }
+
+    private void close(final Refusal why) {
+        if (sessions.isEmpty()) {
+            handshakes.tell(this, null, why);
+        }
+        endSessions(why);
+        isClosing = true;
+        askForAttention();
+    }
+
+    /** Whether the client has taken enough of what it was sent. */
+    boolean isWritable() {
+        return channel.isWritable();
+    }
+
+    /** Sends a frame by the end of this turn, in one record with its neighbours. */
+    void send(final int stream, final DirectBuffer frame, final int offset, final int length) {
+        if (isClosing) {
+            return;
+        }
+        final int most = Framing.MAX_PREFIX_LENGTH + length;
+        final ByteBuf buffer = out == null ? channel.alloc().heapBuffer(most) : out.ensureWritable(most);
+        out = buffer;
+        outView.wrap(buffer.array(), buffer.arrayOffset() + buffer.writerIndex(), most);
+        final int prefix = framing.putPrefix(outView, 0, stream, length);
+        outView.putBytes(prefix, frame, offset, length);
+        outView.wrap(0, 0);
+        buffer.writerIndex(buffer.writerIndex() + prefix + length);
+        if (buffer.readableBytes() >= WRITE_LENGTH) {
+            write();
+        }
+        askForAttention();
+    }
+
+    private void write() {
+        final ByteBuf buffer = out;
+        out = null;
+        if (buffer != null) {
+            final var _ = channel.write(buffer, channel.voidPromise());
+            isUnflushed = true;
+        }
+        // One reply of the greatest length always fits.
+        isClosing |=
+                channel.bytesBeforeWritable() > settings.replyQueueBytes() + settings.responseTermBufferLength() / 8;
+    }
+
+    private void askForAttention() {
+        if (!isAttended) {
+            isAttended = true;
+            side.attend(this);
+        }
+    }
+
+    /** Offers again what was pushed back, sends what waits, and closes if that is due. */
+    int attend() {
+        isAttended = false;
+        final int work = (isStalled ? takeFrames() : 0) + (out == null ? 0 : 1);
+        write();
+        // Netty's TLS queues an empty write for a flush of nothing, and a stalled connection comes here in every turn.
+        if (isUnflushed) {
+            isUnflushed = false;
+            channel.flush();
+        }
+        if (isClosing) {
+            final var _ = channel.close();
+        }
+        return work;
+    }
+
+    void tick() {
+        final long nowNs = side.nowNs();
+        for (final DoorSession session : new ArrayList<>(sessions.values())) {
+            if (session.way == null && nowNs - session.heardNs > settings.handshakeTimeoutNs()) {
+                end(session, refusalOf(EndReason.HANDSHAKE_TIMEOUT));
+            } else if (nowNs - session.heardNs > settings.sessionTimeoutNs() && !(isStalled && session.isOpen())) {
+                end(session, refusalOf(session.isOpen() ? EndReason.TIMED_OUT : EndReason.HANDSHAKE_TIMEOUT));
+            }
+        }
+        if (sessions.isEmpty() && nowNs - lastSessionNs > settings.sessionTimeoutNs()) {
+            close(refusalOf(EndReason.TIMED_OUT));
+        }
+    }
+
+    static Refusal refusalOf(final EndReason why) {
+        return new Refusal(why.result(), why.reason(), why.detail());
+    }
+}

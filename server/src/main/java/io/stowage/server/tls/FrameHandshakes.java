@@ -1,0 +1,133 @@
+package io.stowage.server.tls;
+
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.SessionProof;
+import io.stowage.server.door.Caller;
+import io.stowage.server.door.DoorHost;
+import io.stowage.server.session.Admission;
+import io.stowage.server.session.ClientClaim;
+import io.stowage.server.session.ConnectFrame;
+import io.stowage.server.session.ProofFrame;
+import io.stowage.server.session.Refusal;
+import io.stowage.server.session.SessionContext;
+import io.stowage.server.session.SessionEventFrame;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Request, challenge, proof and verdict over TLS. {@link Admission} judges; a certificate for the role stands in for the proof. */
+final class FrameHandshakes {
+    /** Of one connection at a time: the chunks of a large node. */
+    static final int MAX_UNPROVED = 256;
+
+    private static final Refusal TOO_MANY = new Refusal(
+            ResultCode.BUSY,
+            Reason.TOO_MANY_SESSIONS,
+            "this connection has " + MAX_UNPROVED + " handshakes under way; connect again");
+
+    private final DoorHost host;
+    private final FrameSide side;
+    private final SessionContext settings;
+    private final Admission admission;
+    private final ConnectFrame request = new ConnectFrame();
+    private final ProofFrame answer = new ProofFrame();
+    private long lastId;
+
+    FrameHandshakes(final DoorHost host, final FrameSide side) {
+        this.host = host;
+        this.side = side;
+        this.settings = host.context().sessions();
+        this.admission = new Admission(host.clusterId(), settings);
+    }
+
+    /** False where the frame is malformed. */
+    boolean onRequest(
+            final FrameConnection connection,
+            final int stream,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        if (!request.wrap(buffer, offset, length)) {
+            return false;
+        }
+        final ClientClaim claim = request.claim();
+        final Caller caller = connection.caller();
+        final boolean isCertified = caller.certified().contains(claim.role());
+        final DoorSession session = new DoorSession(connection, stream, ++lastId, claim, side.nowNs());
+        connection.begin(session);
+        Refusal refusal = admission.onTlsRequest(claim, isCertified || isLocal(caller));
+        if (refusal == null && connection.unprovedCount() > MAX_UNPROVED) {
+            refusal = TOO_MANY;
+        }
+        if (refusal != null || isCertified) {
+            decide(session, refusal);
+        } else if (!host.isLeading()) {
+            sendOn(session);
+        } else {
+            final byte[] nonce = new byte[SessionProof.NONCE_LENGTH];
+            settings.random().nextBytes(nonce);
+            session.nonce = nonce;
+            final DirectBuffer challenge = ProofFrame.challenge(claim.correlationId(), session.id, nonce);
+            connection.send(stream, challenge, 0, challenge.capacity());
+        }
+        return true;
+    }
+
+    /** False where the frame is malformed, or answers no challenge. */
+    boolean onProof(final DoorSession session, final DirectBuffer buffer, final int offset, final int length) {
+        final byte[] nonce = session.nonce;
+        if (nonce == null || !answer.wrap(buffer, offset, length) || answer.sessionId() != session.id) {
+            return false;
+        }
+        session.nonce = null;
+        decide(session, admission.onTlsProof(session.claim, isLocal(session.connection.caller()), nonce, answer));
+        return true;
+    }
+
+    private void decide(final DoorSession session, final @Nullable Refusal refusal) {
+        final FrameConnection connection = session.connection;
+        settings.refusals().note(session.claim, connection.caller().address().getHostAddress(), refusal);
+        if (refusal != null) {
+            connection.end(session, refusal);
+        } else if (!host.isLeading()) {
+            sendOn(session);
+        } else {
+            connection.proved();
+            side.connect(session);
+        }
+    }
+
+    private void sendOn(final DoorSession session) {
+        // Clients read any detail as the leader's endpoint.
+        final Reason reason = host.lacksMajority() ? Reason.NO_MAJORITY : Reason.NONE;
+        session.connection.end(session, new Refusal(ResultCode.NOT_LEADER, reason, host.doorOf(host.leaderMember())));
+    }
+
+    private static boolean isLocal(final Caller caller) {
+        return caller.address().isLoopbackAddress();
+    }
+
+    /**
+     * Tells a session that it is open, refused or closed.
+     *
+     * @param session null: all of the connection.
+     * @param why     null: it is open.
+     */
+    void tell(final FrameConnection connection, final @Nullable DoorSession session, final @Nullable Refusal why) {
+        final SessionEventFrame event = new SessionEventFrame(
+                host.clusterId().getMostSignificantBits(),
+                host.clusterId().getLeastSignificantBits(),
+                host.leaderMember(),
+                session == null ? 0 : session.maxFrameLength);
+        final DirectBuffer frame = event.encode(
+                session == null ? 0 : session.claim.correlationId(),
+                session == null ? 0 : session.id,
+                0,
+                why == null ? ResultCode.OK : why.result(),
+                why == null ? Reason.NONE : why.reason(),
+                why != null && (session == null || session.isOpen()) ? BooleanType.TRUE : BooleanType.FALSE,
+                why == null ? "" : why.detail());
+        connection.send(session == null ? 0 : session.stream, frame, 0, event.length());
+    }
+}

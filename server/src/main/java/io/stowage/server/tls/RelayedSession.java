@@ -1,0 +1,117 @@
+package io.stowage.server.tls;
+
+import io.stowage.client.AsyncConnect;
+import io.stowage.client.StowageClient;
+import io.stowage.client.StowageException;
+import io.stowage.client.frame.FrameHandler;
+import io.stowage.client.frame.OfferCode;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.Templates;
+import io.stowage.engine.Engine;
+import io.stowage.server.door.DoorHost;
+import io.stowage.server.session.ClientClaim;
+import io.stowage.server.session.Refusal;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's session of the SDK with this host, which the door holds for it. Frames pass unchanged, and so does back pressure: replies
+ * that the connection does not take stay with the host, whose bounded queue ends the session as that of any slow client.
+ */
+final class RelayedSession implements DoorSession.Way, FrameHandler {
+    /** One read may bring thousands of requests: their replies are taken meanwhile, or the host would blame the client for the door. */
+    private static final int DRAIN_INTERVAL = 8;
+
+    private final DoorSession session;
+    private final DoorHost host;
+    private final AsyncConnect connect;
+    private @Nullable StowageClient client;
+    private int unanswered;
+    private boolean isClosed;
+
+    RelayedSession(final DoorSession session, final DoorHost host) {
+        final ClientClaim claim = session.claim;
+        this.session = session;
+        this.host = host;
+        // The incarnation that counts is the one in each command.
+        this.connect = StowageClient.asyncConnect(
+                host.newSession(claim.role()).senderId(claim.sender()).incarnation(1));
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    /** Whether the host is about to say something. */
+    boolean isAwaiting() {
+        return client == null || unanswered > 0;
+    }
+
+    int poll() {
+        final StowageClient open = client;
+        if (open == null) {
+            return pollConnect();
+        }
+        final int work = open.poll(this);
+        if (!isClosed && open.state() != StowageClient.State.OPEN) {
+            session.connection.end(session, new Refusal(ResultCode.BUSY, Reason.NONE, open.lossText()));
+        }
+        return work;
+    }
+
+    private int pollConnect() {
+        try {
+            final StowageClient opened = connect.poll();
+            if (opened == null) {
+                return 0;
+            }
+            client = opened;
+            session.connection.open(session, opened.maxFrameLength());
+        } catch (final StowageException refused) {
+            session.connection.end(session, refusalOf(refused));
+        }
+        return 1;
+    }
+
+    /** In the host's own words. */
+    static Refusal refusalOf(final StowageException refused) {
+        final boolean isOfHost = refused.result() != ResultCode.NULL_VAL;
+        return new Refusal(
+                isOfHost ? refused.result() : ResultCode.BUSY,
+                isOfHost ? refused.reason() : Reason.NONE,
+                String.valueOf(refused.getMessage()).replace("the server refused the session: ", ""));
+    }
+
+    @Override
+    public boolean onFrame(final DirectBuffer buffer, final int offset, final int length) {
+        if (isClosed || !session.connection.isWritable()) {
+            return false;
+        }
+        if (unanswered > 0 && Templates.isReply(Engine.templateId(buffer, offset, length))) {
+            unanswered--;
+        }
+        session.connection.send(session.stream, buffer, offset, length);
+        return true;
+    }
+
+    @Override
+    public boolean offer(final DirectBuffer buffer, final int offset, final int length) {
+        if (client != null && !host.maySubmit(client, session.beganNs)) {
+            session.connection.end(session, FrameSide.LEADS_NO_LONGER);
+            return true;
+        }
+        final long result = client == null ? OfferCode.NOT_CONNECTED : client.offer(buffer, offset, length);
+        if (result > 0 && ++unanswered % DRAIN_INTERVAL == 0) {
+            poll();
+        }
+        return result > 0;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        CloseHelper.quietCloseAll(client, connect);
+    }
+}

@@ -1,0 +1,44 @@
+package io.stowage.server.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.server.StandaloneServer;
+import io.stowage.server.TestServers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class OwnerOnlyTest {
+    @TempDir
+    private Path scratch;
+
+    @Test
+    void shouldKeepOthersOutOfWhatAServerWrites() throws IOException {
+        final Path directory = scratch.resolve("new").resolve("server");
+        try (StandaloneServer server = StandaloneServer.launch(TestServers.context(directory))) {
+            assertThat(permissions(directory)).isEqualTo("rwx------");
+            assertThat(permissions(Path.of(server.aeronDirectoryName()))).isEqualTo("rwx------");
+        }
+    }
+
+    @Test
+    void shouldWarnOfAFolderThatWasOpenBefore() throws IOException {
+        final Path open = Files.createDirectory(
+                scratch.resolve("open"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        assertThat(OwnerOnly.warnings(open)).isEmpty();
+
+        Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        assertThat(OwnerOnly.warnings(open))
+                .containsExactly("other users of this machine can access " + open + "; run 'chmod 700 " + open + "'");
+        assertThat(permissions(OwnerOnly.createFolder(open))).isEqualTo("rwxr-xr-x");
+    }
+
+    private static String permissions(final Path folder) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder));
+    }
+}

@@ -1,0 +1,31 @@
+package io.stowage.server.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aeron.exceptions.AeronEvent;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.concurrent.SystemEpochClock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ServerErrorLogTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void shouldCountAsOneWhatDiffersByAPortAlone() {
+        try (ServerErrorLog log = ServerErrorLog.open(directory, SystemEpochClock.INSTANCE)) {
+            for (int port = 40_000; port < 41_000; port++) {
+                log.record(new AeronEvent("failed to send datagram to /127.0.0.1:" + port));
+            }
+            log.record(new AeronEvent("something else"));
+
+            final List<Integer> counts = new ArrayList<>();
+            ServerErrorLog.read(directory, (count, first, last, text) -> counts.add(count));
+            assertThat(counts).containsExactly(1_000, 1);
+            assertThat(log.count()).isEqualTo(1_001);
+        }
+    }
+}
