@@ -91,12 +91,14 @@
 
 
 #include "Funnel.h"
+#include "PolicyObstacle.h"
 #include "GroupSizeEncoding.h"
 #include "Reason.h"
 #include "AdminState.h"
 #include "RepositionKind.h"
 #include "CommandKind.h"
 #include "DrainMode.h"
+#include "ApplicationCall.h"
 #include "Provision.h"
 #include "ReplyHeader.h"
 #include "MessageHeader.h"
@@ -135,7 +137,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(115);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(129);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(52);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(5);
@@ -193,7 +195,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(115);
+        return static_cast<std::uint16_t>(129);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -1641,6 +1643,272 @@ public:
         return *this;
     }
 
+    SBE_NODISCARD static const char *failingCallMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "optional";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t failingCallId() SBE_NOEXCEPT
+    {
+        return 40;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t failingCallSinceVersion() SBE_NOEXCEPT
+    {
+        return 5;
+    }
+
+    SBE_NODISCARD bool failingCallInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= failingCallSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t failingCallEncodingOffset() SBE_NOEXCEPT
+    {
+        return 115;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t failingCallEncodingLength() SBE_NOEXCEPT
+    {
+        return 1;
+    }
+
+    SBE_NODISCARD std::uint8_t failingCallRaw() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 5)
+        {
+            return static_cast<std::uint8_t>(255);
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 115, sizeof(std::uint8_t));
+        return (val);
+    }
+
+    SBE_NODISCARD ApplicationCall::Value failingCall() const
+    {
+        if (m_actingVersion < 5)
+        {
+            return ApplicationCall::NULL_VALUE;
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 115, sizeof(std::uint8_t));
+        return ApplicationCall::get((val));
+    }
+
+    EmHeartbeat &failingCall(const ApplicationCall::Value value) SBE_NOEXCEPT
+    {
+        std::uint8_t val = (value);
+        std::memcpy(m_buffer + m_offset + 115, &val, sizeof(std::uint8_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *failingCallSubjectMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "optional";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t failingCallSubjectId() SBE_NOEXCEPT
+    {
+        return 41;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t failingCallSubjectSinceVersion() SBE_NOEXCEPT
+    {
+        return 5;
+    }
+
+    SBE_NODISCARD bool failingCallSubjectInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= failingCallSubjectSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t failingCallSubjectEncodingOffset() SBE_NOEXCEPT
+    {
+        return 116;
+    }
+
+    static SBE_CONSTEXPR std::int64_t failingCallSubjectNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_INT64;
+    }
+
+    static SBE_CONSTEXPR std::int64_t failingCallSubjectMinValue() SBE_NOEXCEPT
+    {
+        return INT64_C(-9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::int64_t failingCallSubjectMaxValue() SBE_NOEXCEPT
+    {
+        return INT64_C(9223372036854775807);
+    }
+
+    static SBE_CONSTEXPR std::size_t failingCallSubjectEncodingLength() SBE_NOEXCEPT
+    {
+        return 8;
+    }
+
+    SBE_NODISCARD std::int64_t failingCallSubject() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 5)
+        {
+            return INT64_MIN;
+        }
+
+        std::int64_t val;
+        std::memcpy(&val, m_buffer + m_offset + 116, sizeof(std::int64_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_64(val);
+    }
+
+    EmHeartbeat &failingCallSubject(const std::int64_t value) SBE_NOEXCEPT
+    {
+        std::int64_t val = SBE_LITTLE_ENDIAN_ENCODE_64(value);
+        std::memcpy(m_buffer + m_offset + 116, &val, sizeof(std::int64_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *policyObstacleMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "optional";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t policyObstacleId() SBE_NOEXCEPT
+    {
+        return 42;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t policyObstacleSinceVersion() SBE_NOEXCEPT
+    {
+        return 5;
+    }
+
+    SBE_NODISCARD bool policyObstacleInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= policyObstacleSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t policyObstacleEncodingOffset() SBE_NOEXCEPT
+    {
+        return 124;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t policyObstacleEncodingLength() SBE_NOEXCEPT
+    {
+        return 1;
+    }
+
+    SBE_NODISCARD std::uint8_t policyObstacleRaw() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 5)
+        {
+            return static_cast<std::uint8_t>(255);
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 124, sizeof(std::uint8_t));
+        return (val);
+    }
+
+    SBE_NODISCARD PolicyObstacle::Value policyObstacle() const
+    {
+        if (m_actingVersion < 5)
+        {
+            return PolicyObstacle::NULL_VALUE;
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 124, sizeof(std::uint8_t));
+        return PolicyObstacle::get((val));
+    }
+
+    EmHeartbeat &policyObstacle(const PolicyObstacle::Value value) SBE_NOEXCEPT
+    {
+        std::uint8_t val = (value);
+        std::memcpy(m_buffer + m_offset + 124, &val, sizeof(std::uint8_t));
+        return *this;
+    }
+
+    SBE_NODISCARD static const char *policyExtentsMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "optional";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t policyExtentsId() SBE_NOEXCEPT
+    {
+        return 43;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t policyExtentsSinceVersion() SBE_NOEXCEPT
+    {
+        return 5;
+    }
+
+    SBE_NODISCARD bool policyExtentsInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= policyExtentsSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t policyExtentsEncodingOffset() SBE_NOEXCEPT
+    {
+        return 125;
+    }
+
+    static SBE_CONSTEXPR std::uint32_t policyExtentsNullValue() SBE_NOEXCEPT
+    {
+        return SBE_NULLVALUE_UINT32;
+    }
+
+    static SBE_CONSTEXPR std::uint32_t policyExtentsMinValue() SBE_NOEXCEPT
+    {
+        return UINT32_C(0x0);
+    }
+
+    static SBE_CONSTEXPR std::uint32_t policyExtentsMaxValue() SBE_NOEXCEPT
+    {
+        return UINT32_C(0xfffffffe);
+    }
+
+    static SBE_CONSTEXPR std::size_t policyExtentsEncodingLength() SBE_NOEXCEPT
+    {
+        return 4;
+    }
+
+    SBE_NODISCARD std::uint32_t policyExtents() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 5)
+        {
+            return UINT32_C(0xffffffff);
+        }
+
+        std::uint32_t val;
+        std::memcpy(&val, m_buffer + m_offset + 125, sizeof(std::uint32_t));
+        return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+    }
+
+    EmHeartbeat &policyExtents(const std::uint32_t value) SBE_NOEXCEPT
+    {
+        std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+        std::memcpy(m_buffer + m_offset + 125, &val, sizeof(std::uint32_t));
+        return *this;
+    }
+
     class Quotas
     {
     private:
@@ -2766,6 +3034,22 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << ", ";
     builder << R"("reportsSpread": )";
     builder << '"' << writer.reportsSpread() << '"';
+
+    builder << ", ";
+    builder << R"("failingCall": )";
+    builder << '"' << writer.failingCall() << '"';
+
+    builder << ", ";
+    builder << R"("failingCallSubject": )";
+    builder << +writer.failingCallSubject();
+
+    builder << ", ";
+    builder << R"("policyObstacle": )";
+    builder << '"' << writer.policyObstacle() << '"';
+
+    builder << ", ";
+    builder << R"("policyExtents": )";
+    builder << +writer.policyExtents();
 
     builder << ", ";
     {

@@ -91,12 +91,14 @@
 
 
 #include "Funnel.h"
+#include "PolicyObstacle.h"
 #include "GroupSizeEncoding.h"
 #include "Reason.h"
 #include "AdminState.h"
 #include "RepositionKind.h"
 #include "CommandKind.h"
 #include "DrainMode.h"
+#include "ApplicationCall.h"
 #include "Provision.h"
 #include "ReplyHeader.h"
 #include "MessageHeader.h"

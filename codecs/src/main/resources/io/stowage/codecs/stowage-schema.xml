@@ -191,6 +191,30 @@
       <validValue name="CA_EXPIRES" sinceVersion="4" description="A CA of the TLS listener expires soon, or has expired. Subject and found: as for CERTIFICATE_ENDS">30</validValue>
       <validValue name="RELOAD_FAILED" sinceVersion="4" description="Changed files cannot be loaded. Subject: as for CERTIFICATE_ENDS. Expected: 1 if they include the TLS files; found: 1 if they include the secrets">31</validValue>
       <validValue name="CAPACITY_UNLICENSED" sinceVersion="4" description="A chunk reports capacity that the licence does not cover, and that is not used. Found: how much, bytes">15</validValue>
+      <validValue name="CALLS_FAILING" sinceVersion="5" description="An extent manager's calls to its table, its daemons or a listener keep failing or hang. Expected: the ApplicationCall; found: its extent or chunk">20</validValue>
+      <validValue name="POLICY_NOT_APPLIED" sinceVersion="5" description="An extent manager cannot apply the policies of some extents. Expected: the PolicyObstacle; found: how many extents">21</validValue>
+    </enum>
+    <enum name="ApplicationCall" encodingType="uint8" sinceVersion="5" description="A call from an extent manager to its table, its storage daemons or a listener">
+      <validValue name="NONE" description="No call">0</validValue>
+      <validValue name="LOOKUP" description="Reads an extent from the table">1</validValue>
+      <validValue name="POLICY" description="Reads the policy of an extent">2</validValue>
+      <validValue name="WAS_DELETED" description="Checks whether an extent was deleted">3</validValue>
+      <validValue name="SAVE" description="Stores an extent in the table">4</validValue>
+      <validValue name="REMOVE" description="Removes an extent from the table">5</validValue>
+      <validValue name="COPY" description="Copies a segment to a chunk">6</validValue>
+      <validValue name="CONVERT" description="Converts an extent">7</validValue>
+      <validValue name="LIST" description="Lists the segments of a chunk">8</validValue>
+      <validValue name="DELETE" description="Deletes a segment from a chunk">9</validValue>
+      <validValue name="CHUNK_LISTENER" description="Reports the change of a chunk">10</validValue>
+      <validValue name="LEASE_LISTENER" description="Reports a lease hint for a chunk">11</validValue>
+      <validValue name="CAPABILITY_LISTENER" description="Reports the enabled chunk capabilities">12</validValue>
+    </enum>
+    <enum name="PolicyObstacle" encodingType="uint8" sinceVersion="5" description="Why an extent manager cannot apply a policy">
+      <validValue name="NONE" description="No obstacle">0</validValue>
+      <validValue name="FEATURE_LEVEL" description="The cluster is below feature level 4">1</validValue>
+      <validValue name="NO_CONVERSIONS" description="Its storage daemons cannot convert extents">2</validValue>
+      <validValue name="REFUSED" description="The server refuses the space; refused sinks and pins are in ReportSpread instead">3</validValue>
+      <validValue name="SPREAD" description="The conversion would lower the spread">4</validValue>
     </enum>
     <enum name="Isolation" encodingType="uint8" description="Why a live chunk gets nothing new">
       <validValue name="NONE" description="Not isolated">0</validValue>
@@ -655,6 +679,10 @@
     <field name="failingChunk" id="28" type="uint32" presence="optional" sinceVersion="3" description="Last destination of most of these"/>
     <field name="takesMoves" id="29" type="BooleanType" presence="optional" sinceVersion="3" description="It moves what the moves of the replies ask for. Not sent: it gets none"/>
     <field name="reportsSpread" id="30" type="BooleanType" presence="optional" sinceVersion="4" description="It sends ReportSpread, so stop checks wait for its count"/>
+    <field name="failingCall" id="40" type="ApplicationCall" presence="optional" sinceVersion="5" description="A call that keeps failing or hangs"/>
+    <field name="failingCallSubject" id="41" type="int64" presence="optional" sinceVersion="5" description="Id of the extent or chunk of that call"/>
+    <field name="policyObstacle" id="42" type="PolicyObstacle" presence="optional" sinceVersion="5" description="Why it cannot apply some policies"/>
+    <field name="policyExtents" id="43" type="uint32" presence="optional" sinceVersion="5" description="Extents with that obstacle"/>
     <group name="quotas" id="4" dimensionType="groupSizeEncoding" description="Per chunk and kind, what it runs and would run; what is not named has not changed">
       <field name="grantSeen" id="5" type="int64" description="Newest grant of this chunk and kind that it has taken over; 0: none"/>
       <field name="chunk" id="6" type="uint32" description="Chunk id; 0: the whole cluster"/>

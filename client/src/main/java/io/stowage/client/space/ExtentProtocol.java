@@ -4,7 +4,9 @@ import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameSink;
 import io.stowage.client.frame.OfferCode;
 import io.stowage.client.frame.Refusal;
+import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.CommandKind;
+import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import java.util.function.IntPredicate;
@@ -609,6 +611,26 @@ public final class ExtentProtocol {
     public void diskFindings(
             final DiskFinding stale, final DiskFinding gone, final DiskFinding unknown, final DiskFinding failing) {
         heartbeat.diskFindings(stale, gone, unknown, failing);
+    }
+
+    /**
+     * Sets the call that {@code stowage health} reports as {@code CALLS_FAILING}, from the next heartbeat on.
+     *
+     * @param call one that keeps failing or hangs; {@code NONE} clears the finding.
+     * @param subject the id of its extent or chunk.
+     */
+    public void failingCall(final ApplicationCall call, final long subject) {
+        heartbeat.failingCall(call, subject);
+    }
+
+    /**
+     * Sets what {@code stowage health} reports as {@code POLICY_NOT_APPLIED}, from the next heartbeat on.
+     *
+     * @param obstacle why policies cannot be applied; {@code NONE} clears the finding.
+     * @param extents the number of extents with that obstacle.
+     */
+    public void policyObstacle(final PolicyObstacle obstacle, final int extents) {
+        heartbeat.policyObstacle(obstacle, extents);
     }
 
     /**

@@ -2,10 +2,12 @@ package io.stowage.client.space;
 
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameSink;
+import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.EmHeartbeatEncoder;
 import io.stowage.codecs.EmHeartbeatReplyDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.Blank;
 import org.agrona.ExpandableArrayBuffer;
@@ -41,6 +43,10 @@ final class Heartbeat {
     private DiskFinding gone = DiskFinding.NONE;
     private DiskFinding unknown = DiskFinding.NONE;
     private DiskFinding failing = DiskFinding.NONE;
+    private ApplicationCall failingCall = ApplicationCall.NONE;
+    private long failingCallSubject;
+    private PolicyObstacle policyObstacle = PolicyObstacle.NONE;
+    private int policyExtents;
     private long topologyVersion;
     private long awaitedCorrelationId = NONE;
     private long sentNs;
@@ -101,6 +107,16 @@ final class Heartbeat {
         failing = newFailing;
     }
 
+    void failingCall(final ApplicationCall call, final long subject) {
+        failingCall = call;
+        failingCallSubject = subject;
+    }
+
+    void policyObstacle(final PolicyObstacle obstacle, final int extents) {
+        policyObstacle = obstacle;
+        policyExtents = extents;
+    }
+
     void topologyVersion(final long version) {
         topologyVersion = version;
     }
@@ -134,7 +150,11 @@ final class Heartbeat {
                 .unknownSegments(unknown.segments())
                 .unknownChunk(unknown.chunk())
                 .failingSegments(failing.segments())
-                .failingChunk(failing.chunk());
+                .failingChunk(failing.chunk())
+                .failingCall(failingCall)
+                .failingCallSubject(failingCallSubject)
+                .policyObstacle(policyObstacle)
+                .policyExtents(policyExtents);
         quotas.encode(beat, (out.maxFrameLength() - OVERHEAD) / QUOTA_LENGTH);
         beat.unusableCount(0);
         if (out.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + beat.encodedLength()) < 0) {

@@ -1,5 +1,6 @@
 package io.stowage.engine.extentmanager;
 
+import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.ConnectEmReplyEncoder;
@@ -169,6 +170,9 @@ public final class ExtentManagerCommands {
         note(command, em, TroubleKind.SEGMENTS_GONE, heartbeat.goneSegments(), heartbeat.goneChunk());
         note(command, em, TroubleKind.SEGMENTS_UNKNOWN, heartbeat.unknownSegments(), heartbeat.unknownChunk());
         note(command, em, TroubleKind.COPIES_FAILING, heartbeat.failingSegments(), heartbeat.failingChunk());
+        noteCause(command, em, TroubleKind.CALLS_FAILING, heartbeat.failingCallRaw(), heartbeat.failingCallSubject());
+        noteCause(
+                command, em, TroubleKind.POLICY_NOT_APPLIED, heartbeat.policyObstacleRaw(), heartbeat.policyExtents());
         heartbeatReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(heartbeatReply.header(), command, ResultCode.OK, Reason.NONE);
         heartbeatReply
@@ -199,6 +203,18 @@ public final class ExtentManagerCommands {
             heartbeatReply.movesCount(0);
         }
         replies.send(command, heartbeatReply.encodedLength());
+    }
+
+    /** The cause is the raw value of an enum, so that one from a newer client is reported too. */
+    private void noteCause(
+            final CommandContext command, final int em, final TroubleKind kind, final short cause, final long figure) {
+        if (cause == 0 || cause == ApplicationCall.NULL_VAL.value()) {
+            troubles.settle(kind, ems.id(em));
+        } else {
+            final Troubles.Trouble trouble = troubles.note(kind, ems.id(em), command.timestampMs());
+            trouble.expected = cause;
+            trouble.found = figure;
+        }
     }
 
     /** What it found on the disks is only passed on to operators. */

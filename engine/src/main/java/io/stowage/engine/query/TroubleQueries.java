@@ -120,6 +120,8 @@ final class TroubleQueries {
                 || trouble.kind == TroubleKind.SEGMENTS_STALE
                 || trouble.kind == TroubleKind.SEGMENTS_GONE
                 || trouble.kind == TroubleKind.SEGMENTS_UNKNOWN
+                || trouble.kind == TroubleKind.CALLS_FAILING
+                || trouble.kind == TroubleKind.POLICY_NOT_APPLIED
                 || trouble.kind == TroubleKind.COPIES_FAILING) {
             return ems.findById(trouble.subject) != RowTable.NONE;
         }

@@ -127,6 +127,7 @@ public final class Troubles {
     private static boolean isSlight(final Trouble trouble) {
         return trouble.kind == TroubleKind.SEGMENTS_STALE
                 || trouble.kind == TroubleKind.SEGMENTS_UNKNOWN
+                || trouble.kind == TroubleKind.POLICY_NOT_APPLIED
                 || trouble.kind == TroubleKind.CAPACITY_UNLICENSED;
     }
 }

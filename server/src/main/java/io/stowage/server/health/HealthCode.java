@@ -255,8 +255,18 @@ public enum HealthCode {
             Level.ERROR),
     /** Repairs that get nowhere. */
     COPIES_FAILING(
-            "An extent manager's rebuilds or moves fail repeatedly, from every source.",
+            "An extent manager's rebuilds, moves or conversions fail repeatedly, from every source.",
             "check its log, whether it can reach the daemons, and whether their disks can be read and written",
+            Level.WARN),
+    /** Application code that keeps failing. */
+    CALLS_FAILING(
+            "An extent manager's [calls to its table, its daemons or a listener](../coding/java.md#when-your-code-fails) have failed for 15 seconds, or one has not ended for five minutes. Repairs and writes may be waiting.",
+            "read the exception in its log, and check its metadata store or the named chunk; failed calls are retried, but one that hangs needs a restart of the extent manager",
+            Level.WARN),
+    /** Policies without effect. */
+    POLICY_NOT_APPLIED(
+            "An extent manager cannot apply the [policies](../coding/policies.md) of some extents: the feature level is below 4, its daemons cannot convert extents, the space is refused, or a conversion would lower the spread.",
+            "remove the obstacle that the finding names, or change the policies",
             Level.WARN),
     /** Segments that wait to be renewed. */
     SEGMENTS_STALE(

@@ -29,6 +29,7 @@ final class SegmentFindings {
                 HealthCode.SEGMENTS_UNKNOWN,
                 " on the disks but in no extent table, not deleted");
         add(findings, seen, TroubleKind.COPIES_FAILING, HealthCode.COPIES_FAILING, " whose copies keep failing");
+        ApplicationFindings.add(findings, seen.troubles());
     }
 
     private static void add(

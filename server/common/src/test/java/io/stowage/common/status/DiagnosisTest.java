@@ -15,9 +15,11 @@ import io.stowage.client.blocking.SilentChunk;
 import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.client.blocking.TroubleRow;
 import io.stowage.codecs.AdminState;
+import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.FailureDomain;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.SilenceHold;
 import io.stowage.codecs.Tier;
@@ -157,6 +159,26 @@ class DiagnosisTest {
                 .contains("ERROR SEGMENTS_GONE: 1 segment gone", "extent manager 7: 1 segment on chunk 2")
                 .contains("WARN SEGMENTS_STALE: 42 segments", "extent manager 7: 40 segments, most on chunk 3")
                 .contains("WARN SEGMENTS_UNKNOWN: 98 segments on the disks but in no extent table, not deleted");
+    }
+
+    @Test
+    void shouldNameFailingCallsAndUnappliedPolicies() {
+        seen.troubles = List.of(
+                new TroubleRow(TroubleKind.CALLS_FAILING, 7, Reason.NONE, ApplicationCall.SAVE.value(), 40, "", 0, ""),
+                new TroubleRow(TroubleKind.CALLS_FAILING, 8, Reason.NONE, 200, 1, "", 0, ""),
+                new TroubleRow(
+                        TroubleKind.POLICY_NOT_APPLIED,
+                        7,
+                        Reason.NONE,
+                        PolicyObstacle.FEATURE_LEVEL.value(),
+                        3,
+                        "",
+                        0,
+                        ""));
+
+        assertThat(HealthText.of(seen.diagnosis(), 5, false))
+                .contains("WARN CALLS_FAILING", "extent manager 7: cannot save extent 40", "unknown kind 200")
+                .contains("WARN POLICY_NOT_APPLIED: the policy of 3 extents is not applied", "upgrade.level");
     }
 
     @Test
