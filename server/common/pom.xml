@@ -12,7 +12,7 @@
 
   <artifactId>stowage-common</artifactId>
   <name>Stowage common</name>
-  <description>What the command line, the console, the planner and the agent share: settings, connections, rows and wording.</description>
+  <description>What the command line, the console and the planner share: settings, connections, rows and wording.</description>
 
   <dependencies>
     <dependency>

@@ -17,11 +17,23 @@
   <dependencies>
     <dependency>
       <groupId>io.stowage</groupId>
-      <artifactId>stowage-common</artifactId>
+      <artifactId>stowage-client</artifactId>
     </dependency>
     <dependency>
       <groupId>io.stowage</groupId>
       <artifactId>stowage-native</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe</groupId>
+      <artifactId>config</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
     </dependency>
   </dependencies>
 </project>

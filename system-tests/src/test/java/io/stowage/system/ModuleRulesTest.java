@@ -51,7 +51,7 @@ class ModuleRulesTest {
         "api,      codecs engine client scenario server",
         "planner,  codecs engine client scenario server common",
         "console,  codecs engine client server common planner",
-        "agent,    codecs probe engine client server common",
+        "agent,    codecs probe client",
         "sim,      codecs model engine client scenario",
         "system,   codecs client scenario faults",
         "tools,    codecs probe engine client scenario server common api planner console agent sim",

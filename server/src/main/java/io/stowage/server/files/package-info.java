@@ -1,5 +1,5 @@
 /**
- * Durable writes and owner-only permissions for the small files of a data directory.
+ * Owner-only permissions for the files of a data directory.
  */
 @NullMarked
 package io.stowage.server.files;

@@ -1,12 +1,12 @@
 package io.stowage.server.host;
 
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.engine.Engine;
 import io.stowage.server.HostContext;
 import io.stowage.server.ServerException;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.files.DurableFiles;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.lifecycle.ResourceStack;

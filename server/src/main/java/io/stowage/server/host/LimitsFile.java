@@ -1,11 +1,11 @@
 package io.stowage.server.host;
 
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.engine.Limits;
 import io.stowage.server.ServerException;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
-import io.stowage.server.files.DurableFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

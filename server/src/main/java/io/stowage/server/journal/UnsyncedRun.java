@@ -1,6 +1,6 @@
 package io.stowage.server.journal;
 
-import io.stowage.server.files.DurableFiles;
+import io.stowage.codecs.wire.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

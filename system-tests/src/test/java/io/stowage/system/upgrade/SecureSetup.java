@@ -3,8 +3,8 @@ package io.stowage.system.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.TlsFiles;
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.faults.FreePorts;
-import io.stowage.server.files.DurableFiles;
 import io.stowage.system.blockstore.BlockStore;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;

@@ -4,17 +4,19 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.TextReader;
-import io.stowage.common.text.Json;
-import io.stowage.common.text.ToolException;
-import io.stowage.server.files.DurableFiles;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * What an agent must find again after a restart: under which address its node is known, and which chunks it has. Immutable.
@@ -76,7 +78,7 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
                     json.hasPath("incarnation") ? json.getLong("incarnation") : 0,
                     json.hasPath("formerPorts") ? List.copyOf(json.getIntList("formerPorts")) : List.of());
         } catch (final ConfigException | IOException malformed) {
-            throw new ToolException(
+            throw new AgentException(
                     file + " cannot be read (" + malformed.getMessage()
                             + "); repair it, or remove it to register this node's chunks again",
                     malformed);
@@ -87,14 +89,31 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
     void save(final Path directory) {
         final Path file = directory.resolve(FILE);
         try {
-            DurableFiles.replace(file, Json.line(this.asJson()) + '\n');
+            DurableFiles.replace(file, asJson() + '\n');
         } catch (final IOException e) {
-            throw new ToolException(
+            throw new AgentException(
                     file + " cannot be written (" + e.getMessage() + "); check free space and permissions", e);
         }
     }
 
-    private Object asJson() {
-        return Json.object("dataIp", dataIp, "chunks", sites, "incarnation", incarnation, "formerPorts", formerPorts);
+    private String asJson() {
+        final StringWriter text = new StringWriter();
+        try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
+            json.writeStartObject().writeStringProperty("dataIp", dataIp).writeArrayPropertyStart("chunks");
+            for (final ChunkSite site : sites) {
+                json.writeStartObject()
+                        .writeNumberProperty("port", site.port())
+                        .writeStringProperty("directory", site.directory().toString())
+                        .writeNumberProperty("capacityBytes", site.capacityBytes())
+                        .writeNumberProperty("chunk", site.chunk())
+                        .writeStringProperty("mountPoint", site.mountPoint())
+                        .writeStringProperty("tier", site.tier().name())
+                        .writeEndObject();
+            }
+            json.writeEndArray().writeNumberProperty("incarnation", incarnation).writeArrayPropertyStart("formerPorts");
+            formerPorts.forEach(json::writeNumber);
+            json.writeEndArray().writeEndObject();
+        }
+        return text.toString();
     }
 }

@@ -1,7 +1,6 @@
 package io.stowage.agent;
 
 import io.stowage.codecs.Tier;
-import io.stowage.common.text.ToolException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,7 +12,7 @@ record NamedDirectories(List<Path> capacity, List<Path> performance) {
         performance = normalized(performance);
         for (final Path path : performance) {
             if (capacity.contains(path)) {
-                throw new ToolException(path + " is named for both tiers; give each tier a directory of its own");
+                throw new AgentException(path + " is named for both tiers; give each tier a directory of its own");
             }
         }
     }
@@ -30,7 +29,7 @@ record NamedDirectories(List<Path> capacity, List<Path> performance) {
     List<ChunkSite> sites(final SitePlanner planner, final AgentState before, final int firstPort) {
         for (final ChunkSite site : before.sites()) {
             if (capacity.isEmpty() && site.tier() == Tier.CAPACITY && !performance.contains(site.directory())) {
-                throw new ToolException(
+                throw new AgentException(
                         "only PERFORMANCE directories are named, so the chunk at " + site.directory()
                                 + " would no longer be served; name the CAPACITY directories too, with --chunk-dir or agent.chunk-directories");
             }
@@ -46,7 +45,7 @@ record NamedDirectories(List<Path> capacity, List<Path> performance) {
         final Tier tier = performance.contains(site.directory()) ? Tier.PERFORMANCE : Tier.CAPACITY;
         for (final ChunkSite known : before.sites()) {
             if (known.port() == site.port() && known.capacityBytes() > 0 && known.tier() != tier) {
-                throw new ToolException(
+                throw new AgentException(
                         site.directory() + " is registered as a chunk of the " + known.tier()
                                 + " tier; to change its tier, remove that chunk with 'stowage chunk remove' and name a new, empty directory");
             }

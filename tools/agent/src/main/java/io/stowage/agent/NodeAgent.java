@@ -2,14 +2,9 @@ package io.stowage.agent;
 
 import io.stowage.client.SessionContext;
 import io.stowage.client.chunk.ChunkMeasurement;
-import io.stowage.codecs.Role;
-import io.stowage.common.config.Settings;
-import io.stowage.common.connect.ServerConnection;
-import io.stowage.common.text.ToolException;
 import io.stowage.probe.FileSystemProbe;
 import io.stowage.probe.NodeProbe;
 import io.stowage.probe.Reading;
-import io.stowage.server.config.Key;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +35,7 @@ public final class NodeAgent implements AutoCloseable {
     private final List<ChunkAgent> chunks = new ArrayList<>();
     private final @Nullable PathWatch paths;
     private final NodePlan plan;
-    private final ServerConnection connection;
+    private final AgentConnection connection;
     private final ChunkDisks disks;
     private final DiskMeters diskMeters = new DiskMeters();
     private AgentState state;
@@ -51,7 +46,7 @@ public final class NodeAgent implements AutoCloseable {
             final Path dataDirectory,
             final FileSystemProbe probe,
             final NodePlan plan,
-            final ServerConnection connection) {
+            final AgentConnection connection) {
         this.dataDirectory = dataDirectory;
         state = plan.state();
         this.plan = plan;
@@ -64,24 +59,21 @@ public final class NodeAgent implements AutoCloseable {
 
     /** Starts to connect; it goes on trying by itself. */
     public static NodeAgent start(
-            final NodeOverrides options,
-            final Settings settings,
-            final Path dataDirectory,
-            final ServerConnection connection) {
+            final AgentSettings settings, final Path dataDirectory, final AgentConnection connection) {
         final NodeProbe probe = new NodeProbe.Context().conclude();
         final NodeProbe patient =
                 new NodeProbe.Context().answerLimitNs(ANSWER_LIMIT_AT_START_NS).conclude();
         final NodePlan plan =
-                NodePlan.make(options, settings, dataDirectory, patient.fileSystems(), connection.isToThisMachine());
+                NodePlan.make(settings, dataDirectory, patient.fileSystems(), connection.isToThisMachine());
         final NodeAgent agent = new NodeAgent(dataDirectory, probe.fileSystems(), plan, connection);
         plan.state().sites().forEach(site -> agent.chunks.add(agent.chunk(site)));
         return agent;
     }
 
     private ChunkAgent chunk(final ChunkSite site) {
-        final List<Supplier<SessionContext>> ways = connection.chunkChannels().stream()
+        final List<Supplier<SessionContext>> ways = connection.chunkChannels().get().stream()
                 .<Supplier<SessionContext>>map(channel ->
-                        () -> connection.newSession(Role.CHUNK).channel(channel).incarnation(state.incarnation()))
+                        () -> connection.sessions().get().channel(channel).incarnation(state.incarnation()))
                 .toList();
         return new ChunkAgent(site, plan, ways, this::measure, this::onChange, disks, diskMeters, this::tellLink);
     }
@@ -110,17 +102,18 @@ public final class NodeAgent implements AutoCloseable {
     }
 
     /** Serves the directories that are named now. Chunks that stay keep their sessions, and a faulty configuration changes nothing. */
-    public void reload(final NodeOverrides options, final Supplier<Settings> configuration) {
+    public void reload(final Supplier<AgentSettings> configuration) {
+        final AgentSettings settings;
         final AgentState next;
         try {
-            final Settings settings = options.over(configuration.get());
-            final NamedDirectories named = options.directories(settings);
+            settings = configuration.get();
+            final NamedDirectories named = settings.directories();
             next = state.with(
                     named.isEmpty()
-                            ? planner.extend(state, settings.count(Key.AGENT_CHUNKS), plan.firstPort())
+                            ? planner.extend(state, settings.chunkCount(), plan.firstPort())
                             : named.sites(planner, state, plan.firstPort()));
             next.save(dataDirectory);
-        } catch (final ToolException | IllegalArgumentException faulty) {
+        } catch (final RuntimeException faulty) {
             LOGGER.warn("reload failed, keeping the previous configuration: {}", faulty.getMessage());
             return;
         }
@@ -151,7 +144,7 @@ public final class NodeAgent implements AutoCloseable {
         LOGGER.info(
                 "reloaded: {} chunks{}",
                 chunks.size(),
-                options.areDirectoriesTold() ? "; --chunk-dir overrides agent.chunk-directories" : "");
+                settings.areDirectoriesExplicit() ? "; --chunk-dir overrides agent.chunk-directories" : "");
     }
 
     /** One chunk speaks for the network of the node: the first whose disk is there. */

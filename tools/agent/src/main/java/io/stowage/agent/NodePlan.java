@@ -1,10 +1,7 @@
 package io.stowage.agent;
 
 import io.stowage.client.chunk.ChunkRegistration;
-import io.stowage.common.config.Settings;
-import io.stowage.common.text.ToolException;
 import io.stowage.probe.FileSystemProbe;
-import io.stowage.server.config.Key;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -12,43 +9,41 @@ import java.util.List;
 
 /** Decides as what this machine is registered: what it was before, what is told now, and what is found on it. */
 final class NodePlan {
-    private final Settings settings;
+    private final AgentSettings settings;
     private final AgentState state;
 
-    private NodePlan(final Settings settings, final AgentState state) {
+    private NodePlan(final AgentSettings settings, final AgentState state) {
         this.settings = settings;
         this.state = state;
     }
 
     /** Plans and remembers the plan in the data directory. */
     static NodePlan make(
-            final NodeOverrides options,
-            final Settings base,
+            final AgentSettings settings,
             final Path dataDirectory,
             final FileSystemProbe probe,
             final boolean isServerHere) {
-        final Settings settings = options.over(base);
         final AgentState before = AgentState.load(dataDirectory);
-        final String told = settings.string(Key.AGENT_DATA_IP);
+        final String told = settings.node().dataIp();
         // Never another address by itself: early in a boot the default route may be that of another network.
         final String ip = !told.isEmpty() ? told : before.dataIp().isEmpty() ? DataAddress.find() : before.dataIp();
         if (ip.equals(DataAddress.LOOPBACK) && told.isEmpty() && before.dataIp().isEmpty() && !isServerHere) {
             // It would be kept from now on.
-            throw new ToolException(
+            throw new AgentException(
                     "this machine has no externally reachable address yet; start the agent once its network is"
                             + " up, or specify the address with --data-ip");
         }
         final SitePlanner planner = new SitePlanner(probe, dataDirectory);
         final AgentState known = new AgentState(ip, before.sites(), before.incarnation(), before.formerPorts());
-        final int firstPort = settings.count(Key.AGENT_FIRST_PORT);
-        final NamedDirectories named = options.directories(settings);
+        final int firstPort = settings.firstPort();
+        final NamedDirectories named = settings.directories();
         final List<ChunkSite> sites;
         if (!named.isEmpty()) {
             sites = named.sites(planner, before.dataIp().isEmpty() ? known : before, firstPort);
         } else {
-            final int wanted = settings.count(Key.AGENT_CHUNKS);
-            if (options.isCountTold() && wanted < before.sites().size()) {
-                throw new ToolException(
+            final int wanted = settings.chunkCount();
+            if (settings.isChunkCountExplicit() && wanted < before.sites().size()) {
+                throw new AgentException(
                         before.sites().size() + " chunks of this node are registered already; remove one with"
                                 + " 'stowage chunk remove', not with --chunks " + wanted);
             }
@@ -69,7 +64,7 @@ final class NodePlan {
     private static void requireIds(final List<ChunkSite> sites, final String formerIp, final ChunkDisks disks) {
         for (final ChunkSite site : sites) {
             if (site.capacityBytes() > 0 && site.chunk() == 0 && disks.identity(site.directory()) == null) {
-                throw new ToolException("this node is registered as " + formerIp + ", and " + site.directory()
+                throw new AgentException("this node is registered as " + formerIp + ", and " + site.directory()
                         + " has no chunk identity yet; start the agent once with --data-ip " + formerIp
                         + " (the machine need not have that address any more), then with the new address");
             }
@@ -81,28 +76,28 @@ final class NodePlan {
     }
 
     int firstPort() {
-        return settings.count(Key.AGENT_FIRST_PORT);
+        return settings.firstPort();
     }
 
     long keepAliveIntervalNs() {
-        return settings.nanos(Key.AGENT_KEEP_ALIVE_INTERVAL);
+        return settings.keepAliveIntervalNs();
     }
 
     ChunkRegistration registration(final ChunkSite site) {
         return new ChunkRegistration(
                 nodeName(),
                 state.dataIp(),
-                settings.string(Key.AGENT_ZONE),
-                settings.string(Key.AGENT_RACK),
-                settings.string(Key.AGENT_BRICK),
+                settings.node().zone(),
+                settings.node().rack(),
+                settings.node().brick(),
                 site.port(),
-                settings.string(Key.AGENT_POOL),
+                settings.node().pool(),
                 0,
                 0);
     }
 
     private String nodeName() {
-        final String told = settings.string(Key.AGENT_NODE_NAME);
+        final String told = settings.node().name();
         if (!told.isEmpty()) {
             return told;
         }

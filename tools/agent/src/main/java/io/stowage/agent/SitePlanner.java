@@ -1,7 +1,6 @@
 package io.stowage.agent;
 
 import io.stowage.client.chunk.ChunkIdentity;
-import io.stowage.common.text.ToolException;
 import io.stowage.probe.FileSystemKind;
 import io.stowage.probe.FileSystemProbe;
 import io.stowage.probe.FileSystemReport;
@@ -102,7 +101,7 @@ final class SitePlanner {
             if (identity != null) {
                 final Path other = places.put(identity.clusterId() + " " + identity.chunk(), path);
                 if (other != null) {
-                    throw new ToolException(other + " and " + path + " both identify as chunk " + identity.chunk()
+                    throw new AgentException(other + " and " + path + " both identify as chunk " + identity.chunk()
                             + ": one is a copy of the other; omit the copy, or empty it to create a new chunk");
                 }
                 identities.put(path, identity);
@@ -139,7 +138,7 @@ final class SitePlanner {
         try {
             Files.createDirectories(directory);
         } catch (final IOException e) {
-            throw new ToolException(
+            throw new AgentException(
                     "the chunk directory " + directory + " cannot be created (" + e
                             + "); choose another, or make its parent writable",
                     e);
@@ -160,7 +159,7 @@ final class SitePlanner {
             final Candidate best = candidates.values().stream()
                     .max(Comparator.comparingLong(candidate ->
                             candidate.availableBytes() / (counts.getOrDefault(candidate.identity(), 0) + 1)))
-                    .orElseThrow(() -> new ToolException("no directory for chunks can be created in " + dataDirectory
+                    .orElseThrow(() -> new AgentException("no directory for chunks can be created in " + dataDirectory
                             + " or on another disk; specify directories with --chunk-dir"));
             final int port = nextPort(taken, firstPort, offset);
             offset = port - firstPort + 1;
@@ -202,7 +201,7 @@ final class SitePlanner {
         return switch (probe.await(dataDirectory)) {
             case Reading.Measured<FileSystemReport>(FileSystemReport own) -> own;
             case Reading.Unavailable<FileSystemReport>(String reason) ->
-                throw new ToolException("cannot choose directories for new chunks, because the file system of "
+                throw new AgentException("cannot choose directories for new chunks, because the file system of "
                         + dataDirectory + " could not be read: " + reason
                         + "; try again, or specify directories with --chunk-dir");
         };
@@ -238,7 +237,7 @@ final class SitePlanner {
 
     private static int port(final int firstPort, final int offset) {
         if (firstPort < 1 || firstPort + offset > PORT_MAX) {
-            throw new ToolException("port " + ((long) firstPort + offset)
+            throw new AgentException("port " + ((long) firstPort + offset)
                     + " of a chunk is not between 1 and 65535; choose another --first-port");
         }
         return firstPort + offset;

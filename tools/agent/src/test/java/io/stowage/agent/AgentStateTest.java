@@ -3,7 +3,6 @@ package io.stowage.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stowage.common.text.ToolException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +50,7 @@ class AgentStateTest {
         Files.writeString(directory.resolve("agent.json"), "{\"dataIp\":\"10.0.0.7\"");
 
         assertThatThrownBy(() -> AgentState.load(directory))
-                .isInstanceOf(ToolException.class)
+                .isInstanceOf(AgentException.class)
                 .hasMessageStartingWith(directory.resolve("agent.json") + " cannot be read (")
                 .hasMessageEndingWith("); repair it, or remove it to register this node's chunks again");
     }
@@ -61,7 +60,7 @@ class AgentStateTest {
         Files.writeString(directory.resolve("agent.json"), "[".repeat(2 << 20));
 
         assertThatThrownBy(() -> AgentState.load(directory))
-                .isInstanceOf(ToolException.class)
+                .isInstanceOf(AgentException.class)
                 .hasMessageContaining("it is larger than 1 MiB");
     }
 }

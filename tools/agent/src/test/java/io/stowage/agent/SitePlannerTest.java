@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.codecs.Tier;
-import io.stowage.common.text.ToolException;
 import io.stowage.probe.FileSystemProbe;
 import io.stowage.probe.KernelRoots;
 import java.io.IOException;
@@ -81,7 +80,7 @@ class SitePlannerTest {
         final SitePlanner blind = new SitePlanner(PatientProbe.ofFileSystems(), gone);
 
         assertThatThrownBy(() -> blind.extend(node(), 3, 10201))
-                .isInstanceOf(ToolException.class)
+                .isInstanceOf(AgentException.class)
                 .hasMessageStartingWith("cannot choose directories for new chunks, because the file system of " + gone
                         + " could not be read: ");
         // What is there already needs no look.
@@ -103,7 +102,7 @@ class SitePlannerTest {
         final Path file = Files.createFile(directory.resolve("file"));
 
         assertThatThrownBy(() -> planner.named(List.of(file.resolve("below")), node(), 10201))
-                .isInstanceOf(ToolException.class)
+                .isInstanceOf(AgentException.class)
                 .hasMessageStartingWith("the chunk directory " + file.resolve("below") + " cannot be created (")
                 .hasMessageEndingWith("); choose another, or make its parent writable");
     }
@@ -111,7 +110,7 @@ class SitePlannerTest {
     @Test
     void shouldRefusePortsBeyondTheLast() {
         assertThatThrownBy(() -> planner.named(List.of(directory.resolve("x"), directory.resolve("y")), node(), 65_535))
-                .isInstanceOf(ToolException.class)
+                .isInstanceOf(AgentException.class)
                 .hasMessage("port 65536 of a chunk is not between 1 and 65535; choose another --first-port");
     }
 
@@ -156,7 +155,7 @@ class SitePlannerTest {
         write(1, IP, 10201, "b");
 
         assertThatThrownBy(() -> planner.named(List.of(directory.resolve("a"), directory.resolve("b")), node(), 10201))
-                .isInstanceOf(ToolException.class)
+                .isInstanceOf(AgentException.class)
                 .hasMessage(directory.resolve("a") + " and " + directory.resolve("b")
                         + " both identify as chunk 1: one is a copy of the other; omit the copy, or empty it to create"
                         + " a new chunk");

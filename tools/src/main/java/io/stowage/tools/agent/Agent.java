@@ -48,14 +48,14 @@ public final class Agent implements Runnable {
         final Settings settings = settings(directory);
         try (Running running = Running.until(seconds, spec.commandLine());
                 ServerConnection connection = connect.open();
-                NodeAgent agent = NodeAgent.start(options.overrides(), settings, directory, connection)) {
+                NodeAgent agent = options.start(settings, directory, connection)) {
             connection.atLeisure();
             terminal.line("agent of node " + agent.dataIp() + " with "
                     + agent.chunks().size() + " chunks at " + connection.serverName());
             terminal.flush();
             while (running.goesOn()) {
                 if (hangup.take()) {
-                    agent.reload(options.overrides(), () -> settings(directory));
+                    agent.reload(() -> options.over(settings(directory)));
                 }
                 if (agent.poll() == 0) {
                     running.rest(agent.pauseNs());

@@ -1,6 +1,11 @@
 package io.stowage.tools.agent;
 
-import io.stowage.agent.NodeOverrides;
+import io.stowage.agent.AgentConnection;
+import io.stowage.agent.AgentSettings;
+import io.stowage.agent.NodeAgent;
+import io.stowage.codecs.Role;
+import io.stowage.common.config.Settings;
+import io.stowage.common.connect.ServerConnection;
 import io.stowage.server.config.Key;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -57,7 +62,19 @@ public final class AgentOptions {
     /** Made by picocli. */
     public AgentOptions() {}
 
-    public NodeOverrides overrides() {
+    /** Starts an agent with these options applied over the configuration. */
+    public NodeAgent start(final Settings configuration, final Path directory, final ServerConnection connection) {
+        return NodeAgent.start(
+                over(configuration),
+                directory,
+                new AgentConnection(
+                        connection.serverName(),
+                        connection.isToThisMachine(),
+                        connection::chunkChannels,
+                        () -> connection.newSession(Role.CHUNK)));
+    }
+
+    AgentSettings over(final Settings configuration) {
         final Map<Key, @Nullable String> values = new EnumMap<>(Key.class);
         values.put(Key.AGENT_CHUNKS, chunks == null ? null : chunks.toString());
         values.put(Key.AGENT_FIRST_PORT, firstPort == null ? null : firstPort.toString());
@@ -67,6 +84,25 @@ public final class AgentOptions {
         values.put(Key.AGENT_RACK, rack);
         values.put(Key.AGENT_BRICK, brick);
         values.put(Key.AGENT_POOL, pool);
-        return new NodeOverrides(values, chunkDirectories, performanceDirectories);
+        final Settings settings = configuration.with(values);
+        return new AgentSettings(
+                new AgentSettings.Node(
+                        settings.string(Key.AGENT_NODE_NAME),
+                        settings.string(Key.AGENT_DATA_IP),
+                        settings.string(Key.AGENT_ZONE),
+                        settings.string(Key.AGENT_RACK),
+                        settings.string(Key.AGENT_BRICK),
+                        settings.string(Key.AGENT_POOL)),
+                settings.count(Key.AGENT_FIRST_PORT),
+                settings.nanos(Key.AGENT_KEEP_ALIVE_INTERVAL),
+                settings.count(Key.AGENT_CHUNKS),
+                chunks != null,
+                directories(chunkDirectories, settings, Key.AGENT_CHUNK_DIRECTORIES),
+                directories(performanceDirectories, settings, Key.AGENT_PERFORMANCE_DIRECTORIES),
+                !chunkDirectories.isEmpty());
+    }
+
+    private static List<Path> directories(final List<Path> given, final Settings settings, final Key key) {
+        return given.isEmpty() ? settings.list(key).stream().map(Path::of).toList() : given;
     }
 }

@@ -1,9 +1,9 @@
 package io.stowage.tools.certificates;
 
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.config.Key;
-import io.stowage.server.files.DurableFiles;
 import io.stowage.server.files.OwnerOnly;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;

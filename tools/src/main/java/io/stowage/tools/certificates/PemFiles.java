@@ -1,9 +1,9 @@
 package io.stowage.tools.certificates;
 
 import io.stowage.client.TlsFiles;
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.common.text.ToolException;
-import io.stowage.server.files.DurableFiles;
 import io.stowage.server.files.OwnerOnly;
 import java.io.IOException;
 import java.io.StringReader;

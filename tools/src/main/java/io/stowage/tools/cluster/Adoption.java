@@ -1,6 +1,7 @@
 package io.stowage.tools.cluster;
 
 import io.aeron.cluster.service.ClusterMarkFile;
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
@@ -14,7 +15,6 @@ import io.stowage.server.cluster.log.LogRecovery;
 import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.start.FirstState;
 import io.stowage.server.config.Key;
-import io.stowage.server.files.DurableFiles;
 import io.stowage.server.files.OwnerOnly;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.host.LimitsFile;

@@ -1,8 +1,8 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.cluster.log.LogCopy;
-import io.stowage.server.files.DurableFiles;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ClusterApi;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
-import io.stowage.server.files.DurableFiles;
 import io.stowage.server.files.OwnerOnly;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.host.LimitsFile;

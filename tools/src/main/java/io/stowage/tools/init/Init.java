@@ -1,12 +1,12 @@
 package io.stowage.tools.init;
 
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.config.Key;
 import io.stowage.server.door.TlsEndpoint;
-import io.stowage.server.files.DurableFiles;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import io.stowage.tools.certificates.CertificateAuthority;

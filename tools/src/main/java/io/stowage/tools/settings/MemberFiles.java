@@ -1,5 +1,6 @@
 package io.stowage.tools.settings;
 
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.MediaContext;
@@ -7,7 +8,6 @@ import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.cluster.members.MembersQuery;
 import io.stowage.server.config.Key;
-import io.stowage.server.files.DurableFiles;
 import io.stowage.server.files.OwnerOnly;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.session.Secrets;

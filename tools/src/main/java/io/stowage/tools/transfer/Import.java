@@ -2,6 +2,7 @@ package io.stowage.tools.transfer;
 
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.common.config.Settings;
@@ -14,7 +15,6 @@ import io.stowage.scenario.ScenarioTarget;
 import io.stowage.scenario.ServerTarget;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.config.Key;
-import io.stowage.server.files.DurableFiles;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.settings.DataDirectory;

@@ -75,7 +75,7 @@ public final class Up implements Runnable {
                 terminal.line(Serve.greeting(server));
                 final FirstStart firstStart = new FirstStart(operator, terminal);
                 firstStart.allowOneNode();
-                try (NodeAgent agent = NodeAgent.start(agentOptions.overrides(), settings, directory, connection)) {
+                try (NodeAgent agent = agentOptions.start(settings, directory, connection)) {
                     settle(running, operator, agent, server);
                     // Told to end before the chunks were taken: their sizes are not known.
                     if (agent.isSettled()) {

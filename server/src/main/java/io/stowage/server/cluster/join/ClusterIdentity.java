@@ -1,9 +1,9 @@
 package io.stowage.server.cluster.join;
 
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.log.LogFiles;
-import io.stowage.server.files.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.stowage.server.cluster.join;
 
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.log.LogCopy;
 import io.stowage.server.cluster.log.LogCopySource;
@@ -10,7 +11,6 @@ import io.stowage.server.cluster.log.TermHistory;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.cluster.members.MemberNames;
-import io.stowage.server.files.DurableFiles;
 import io.stowage.server.snapshot.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.log;
 
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.server.ServerException;
-import io.stowage.server.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

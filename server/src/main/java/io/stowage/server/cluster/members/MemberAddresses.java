@@ -1,10 +1,10 @@
 package io.stowage.server.cluster.members;
 
 import io.stowage.client.AddressCache;
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.door.TlsEndpoint;
-import io.stowage.server.files.DurableFiles;
 import io.stowage.server.lifecycle.PeriodicTask;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,8 +1,8 @@
 package io.stowage.server.cluster.members;
 
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.server.ServerException;
-import io.stowage.server.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
-package io.stowage.server.files;
+package io.stowage.codecs.wire;
 
-import io.stowage.codecs.wire.TextReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
