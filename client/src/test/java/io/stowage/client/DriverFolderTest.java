@@ -3,6 +3,7 @@ package io.stowage.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.stowage.faults.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,20 +35,21 @@ class DriverFolderTest {
 
     @Test
     void shouldRemoveAFolderOnlyOnceItsProcessIsDead() throws Exception {
-        final String java =
-                Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        final Process holder = new ProcessBuilder(
-                        java, "-cp", System.getProperty("java.class.path"), Holder.class.getName(), parent.toString())
+
+        final Process holder = Subprocess.of(
+                        Subprocess.JAVA,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Holder.class.getName(),
+                        parent.toString())
+                .separateErrors()
                 .start();
         try {
             final Path held = Path.of(holder.inputReader().readLine());
             DriverFolder.claim(parent).close();
             assertThat(held.resolve("cnc.dat")).as("while it runs").exists();
 
-            assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + holder.pid())
-                            .start()
-                            .waitFor())
-                    .isZero();
+            Subprocess.signal(holder, "STOP");
             DriverFolder.claim(parent).close();
             assertThat(held.resolve("cnc.dat")).as("while it stands still").exists();
         } finally {

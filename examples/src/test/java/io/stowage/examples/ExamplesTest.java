@@ -8,6 +8,7 @@ import io.stowage.client.blocking.SpaceRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Role;
+import io.stowage.faults.Subprocess;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
@@ -302,7 +303,7 @@ class ExamplesTest {
 
     private Process start(final String name, final Class<?> program, final String... args) throws IOException {
         final List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Subprocess.JAVA,
                 "@../tools/src/main/launcher/jvm.options",
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
@@ -312,10 +313,8 @@ class ExamplesTest {
                 program.getName()));
         command.addAll(1, properties);
         command.addAll(List.of(args));
-        final Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve(name).toFile())
-                .start();
+        final Process process =
+                Subprocess.of(command).outputTo(directory.resolve(name)).start();
         processes.add(process);
         return process;
     }

@@ -23,7 +23,9 @@ class LoopFileSystemTest {
     @Timeout(300)
     void shouldWorkAgainAfterAPowerLossAlsoWhereAnotherProcessHasItMounted(final String type) throws Throwable {
         try (LoopFileSystem disk = create(type)) {
-            final Process other = new ProcessBuilder("unshare", "--mount", "--propagation", "private", "cat").start();
+            final Process other = Subprocess.of("unshare", "--mount", "--propagation", "private", "cat")
+                    .separateErrors()
+                    .start();
             try {
                 other.getOutputStream().write('\n');
                 other.getOutputStream().flush();

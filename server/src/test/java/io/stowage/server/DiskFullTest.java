@@ -10,12 +10,12 @@ import io.stowage.codecs.RegisterNodeDecoder;
 import io.stowage.codecs.RegisterNodeReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.StatusReplyDecoder;
+import io.stowage.faults.Subprocess;
 import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.snapshot.SnapshotSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -35,16 +35,16 @@ class DiskFullTest {
     private Path disk;
 
     @BeforeEach
-    void mount() throws IOException, InterruptedException {
+    void mount() throws IOException {
         disk = Files.createDirectory(directory.resolve("disk"));
         assumeTrue(
-                run("mount", "-t", "tmpfs", "-o", "size=" + SIZE_BYTES, "tmpfs", disk.toString()),
+                Subprocess.succeeds("mount", "-t", "tmpfs", "-o", "size=" + SIZE_BYTES, "tmpfs", disk.toString()),
                 "no right to mount a small file system");
     }
 
     @AfterEach
-    void unmount() throws IOException, InterruptedException {
-        run("umount", disk.toString());
+    void unmount() throws IOException {
+        Subprocess.succeeds("umount", disk.toString());
     }
 
     @Test
@@ -132,13 +132,5 @@ class DiskFullTest {
         return new StatusReplyDecoder()
                 .wrapAndApplyHeader(client.await(StatusReplyDecoder.TEMPLATE_ID), 0, new MessageHeaderDecoder())
                 .nodes();
-    }
-
-    private static boolean run(final String... command) throws IOException, InterruptedException {
-        final Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        return process.waitFor(30, TimeUnit.SECONDS) && process.exitValue() == 0;
     }
 }

@@ -2,8 +2,8 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.faults.Subprocess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,20 +38,18 @@ class CompletionTest {
             stowage alloc --tier P            | PERFORMANCE
             stowage node maintenance n3 of    | off
             """)
-    void shouldComplete(final String typed, final String completed) throws IOException, InterruptedException {
-        final Process shell = new ProcessBuilder("bash", "-c", """
+    void shouldComplete(final String typed, final String completed) throws IOException {
+        final String output = Subprocess.of("bash", "-c", """
                         source completion
                         COMP_WORDS=(%s); COMP_CWORD=$((${#COMP_WORDS[@]} - 1))
                         _complete_stowage_values
                         echo "${COMPREPLY[*]}"
                         """.formatted(typed))
-                .directory(scratch.toFile())
+                .in(scratch)
                 // Outside a real completion it complains that there is none.
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+                .separateErrors()
+                .runChecked();
 
-        assertThat(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                .isEqualTo(completed + "\n");
-        assertThat(shell.waitFor()).isZero();
+        assertThat(output).isEqualTo(completed + "\n");
     }
 }

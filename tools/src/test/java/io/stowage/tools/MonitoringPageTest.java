@@ -1,17 +1,15 @@
 package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.stowage.faults.Subprocess;
 import io.stowage.server.admin.ChunkMetric;
 import io.stowage.server.admin.Metric;
 import io.stowage.server.admin.Metrics;
 import io.stowage.server.admin.ServerCounter;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -78,26 +76,10 @@ class MonitoringPageTest {
 
     /** Where Prometheus is installed: its own tool knows best. */
     @Test
-    void shouldHaveAlertsThatPrometheusUnderstands() throws IOException, InterruptedException {
-        assumeTrue(run("--version").isEmpty(), "promtool is not installed");
-        assertThat(run("check", "config", "prometheus.yml")).isEmpty();
-        assertThat(run("test", "rules", "alerts-test.yml")).isEmpty();
-    }
-
-    /** Gives what it complains of. */
-    private static String run(final String... arguments) throws InterruptedException {
-        final List<String> command = new ArrayList<>(List.of("promtool"));
-        command.addAll(List.of(arguments));
-        try {
-            final Process process = new ProcessBuilder(command)
-                    .directory(FILES.toFile())
-                    .redirectErrorStream(true)
-                    .start();
-            final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return process.waitFor() == 0 ? "" : output;
-        } catch (final IOException notThere) {
-            return notThere.toString();
-        }
+    void shouldHaveAlertsThatPrometheusUnderstands() throws IOException {
+        Subprocess.assumeInstalled("promtool");
+        Subprocess.of("promtool", "check", "config", "prometheus.yml").in(FILES).runChecked();
+        Subprocess.of("promtool", "test", "rules", "alerts-test.yml").in(FILES).runChecked();
     }
 
     private static List<Metric> metrics() {

@@ -8,6 +8,7 @@ import io.stowage.common.config.Settings;
 import io.stowage.engine.Limits;
 import io.stowage.faults.Authority;
 import io.stowage.faults.FreePorts;
+import io.stowage.faults.Subprocess;
 import io.stowage.server.StandaloneServer;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.settings.ServerSettings;
@@ -52,13 +53,9 @@ class TlsCommandsTest {
         final Matcher blocks = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(Path.of("../docs/operating/tls.md")));
         while (blocks.find()) {
-            final Process shell = new ProcessBuilder(
-                            "sh", "-ec", blocks.group(1).replace("-days 365 ", "-days 3 "))
-                    .directory(data.toFile())
-                    .redirectErrorStream(true)
-                    .start();
-            final String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(shell.waitFor()).as(said).isZero();
+            Subprocess.of("sh", "-ec", blocks.group(1).replace("-days 365 ", "-days 3 "))
+                    .in(data)
+                    .runChecked();
         }
         Files.copy(data.resolve("ca.crt"), elsewhere.resolve("ca.crt"));
         final Settings settings = Settings.load(

@@ -1,15 +1,14 @@
 package io.stowage.examples.blockstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.stowage.faults.Subprocess;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import org.agrona.CloseHelper;
@@ -54,7 +53,7 @@ class NbdServerTest {
     }
 
     @Test
-    void shouldListItsVolumesToNbdinfoAndQemu() throws IOException, InterruptedException {
+    void shouldListItsVolumesToNbdinfoAndQemu() throws IOException {
         final String port = String.valueOf(listener.getLocalPort());
 
         assertThat(run("nbdinfo", "--list", "nbd://127.0.0.1:" + port))
@@ -65,7 +64,7 @@ class NbdServerTest {
 
     /** The request that needs an extent polls the keeper itself, and does not wait for the next background poll. */
     @Test
-    void shouldServeAFirstWriteWithoutBackgroundPolling() throws IOException, InterruptedException {
+    void shouldServeAFirstWriteWithoutBackgroundPolling() throws IOException {
         final String uri = "nbd://127.0.0.1:" + listener.getLocalPort() + "/disk";
 
         assertThat(run("qemu-io", "-f", "raw", "-c", "write -q -P 7 4095k 4k", "-c", "read -q -P 7 4095k 4k", uri))
@@ -126,16 +125,9 @@ class NbdServerTest {
         return HexFormat.of().formatHex(Http.text(text));
     }
 
-    private static String run(final String... command) throws IOException, InterruptedException {
-        final Process process;
-        try {
-            process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        } catch (final IOException missing) {
-            return abort("needs Debian's qemu-utils and libnbd-bin: " + missing.getMessage());
-        }
-        final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
-        return output;
+    private static String run(final String... command) throws IOException {
+        Subprocess.assumeInstalled(command[0]);
+        return Subprocess.of(command).runChecked();
     }
 
     private static final class Client implements AutoCloseable {

@@ -1,11 +1,11 @@
 package io.stowage.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.stowage.client.TlsFiles;
 import io.stowage.codecs.Role;
 import io.stowage.faults.Authority;
+import io.stowage.faults.Subprocess;
 import io.stowage.server.session.Secrets;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -92,29 +92,17 @@ class GeneratedClientTest {
     }
 
     private Process start(final Authority authority, final DoorServer server) throws IOException {
-        final ProcessBuilder node = command("node", "--no-warnings", "client.js");
-        node.environment().put("SERVER", "https://localhost:" + server.port());
-        node.environment().put("NODE_EXTRA_CA_CERTS", authority.ca().toString());
-        node.environment()
-                .put("SECRET", HexFormat.of().formatHex(Objects.requireNonNull(secrets.of(Role.EXTENT_MANAGER))));
-        return node.start();
+        return Subprocess.of("node", "--no-warnings", "client.js")
+                .in(project)
+                .environment("SERVER", "https://localhost:" + server.port())
+                .environment("NODE_EXTRA_CA_CERTS", authority.ca().toString())
+                .environment(
+                        "SECRET", HexFormat.of().formatHex(Objects.requireNonNull(secrets.of(Role.EXTENT_MANAGER))))
+                .start();
     }
 
     private void npm(final String... arguments) throws IOException, InterruptedException {
-        final ProcessBuilder builder = command("npm");
-        builder.command().addAll(List.of(arguments));
-        final Process npm;
-        try {
-            npm = builder.start();
-        } catch (final IOException missing) {
-            abort("the TypeScript example is not run: there is no npm");
-            return;
-        }
-        final String output = new String(npm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(npm.waitFor()).as("%s", output).isZero();
-    }
-
-    private ProcessBuilder command(final String... words) {
-        return new ProcessBuilder(words).directory(project.toFile()).redirectErrorStream(true);
+        Subprocess.assumeInstalled("npm");
+        Subprocess.of("npm").arguments(arguments).in(project).runChecked();
     }
 }

@@ -47,7 +47,7 @@ class HttpsClusterTest {
     }
 
     @Test
-    void shouldLeadTheExamplesToTheLeaderAndGiveBackOnceAcrossLeaders() throws IOException, InterruptedException {
+    void shouldLeadTheExamplesToTheLeaderAndGiveBackOnceAcrossLeaders() throws IOException {
         // given
         final Authority authority = new Authority(directory.resolve("ca"));
         final Authority.Issued own = authority.server();

@@ -1,14 +1,10 @@
 package io.stowage.api;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
-
+import io.stowage.faults.Subprocess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -26,34 +22,15 @@ record PageExamples(int port, Path ca, Path secrets) {
     }
 
     /** The lines that they print. */
-    List<String> withCurl() throws IOException, InterruptedException {
-        require("curl");
-        return run("sh", "-ec", of("sh"));
-    }
-
-    private void require(final String program) throws InterruptedException {
-        try {
-            run(program, "--version");
-        } catch (final IOException missing) {
-            abort("the examples of docs/coding/https.md are not run: there is no " + program);
-        }
-    }
-
-    private List<String> run(final String... command) throws IOException, InterruptedException {
-        final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment()
-                .putAll(Map.of(
-                        "SERVER",
-                        "https://localhost:" + port,
-                        "CA",
-                        ca.toString(),
-                        "SECRETS",
-                        secrets.toString(),
-                        "no_proxy",
-                        "*"));
-        final Process process = builder.start();
-        final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
-        return said.lines().toList();
+    List<String> withCurl() throws IOException {
+        Subprocess.assumeInstalled("curl");
+        return Subprocess.of("sh", "-ec", of("sh"))
+                .environment("SERVER", "https://localhost:" + port)
+                .environment("CA", ca.toString())
+                .environment("SECRETS", secrets.toString())
+                .environment("no_proxy", "*")
+                .runChecked()
+                .lines()
+                .toList();
     }
 }

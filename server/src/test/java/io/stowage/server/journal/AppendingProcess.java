@@ -1,5 +1,6 @@
 package io.stowage.server.journal;
 
+import io.stowage.faults.Subprocess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -26,7 +27,7 @@ final class AppendingProcess implements AutoCloseable {
 
     static AppendingProcess start(final Path directory, final SyncLevel level, final long seed) {
         final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(Subprocess.JAVA);
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(argument -> argument.startsWith("--"))
                 .forEach(command::add);
@@ -34,9 +35,7 @@ final class AppendingProcess implements AutoCloseable {
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), AppendingProcess.class.getName()));
         command.addAll(List.of(directory.toString(), level.name(), Long.toString(seed)));
         try {
-            return new AppendingProcess(new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start());
+            return new AppendingProcess(Subprocess.of(command).separateErrors().start());
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.stowage.faults.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,13 +36,13 @@ class JournalDiskFullTest {
         disk = Files.createDirectory(scratch.resolve("disk"));
         directory = disk.resolve("dir");
         assumeTrue(
-                run("mount", "-t", "tmpfs", "-o", "size=" + DISK_MIB + "m", "tmpfs", disk.toString()) == 0,
+                Subprocess.succeeds("mount", "-t", "tmpfs", "-o", "size=" + DISK_MIB + "m", "tmpfs", disk.toString()),
                 "this user may not mount a file system");
     }
 
     @AfterEach
     void unmount() throws Exception {
-        run("umount", disk.toString());
+        Subprocess.succeeds("umount", disk.toString());
     }
 
     @ParameterizedTest
@@ -136,13 +137,5 @@ class JournalDiskFullTest {
                 .blockBytes(1 << 20)
                 .maxBatchBytes(8192)
                 .reserveBytes(1 << 20);
-    }
-
-    private static int run(final String... command) throws Exception {
-        try {
-            return new ProcessBuilder(command).start().waitFor();
-        } catch (final IOException ex) {
-            return -1;
-        }
     }
 }

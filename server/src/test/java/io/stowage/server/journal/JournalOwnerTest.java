@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.faults.Subprocess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -146,7 +147,7 @@ class JournalOwnerTest {
         final boolean isRoot = "root".equals(System.getProperty("user.name"));
         final String[] lock = {isRoot ? "chattr" : "chmod", isRoot ? "+i" : "a-w", locked.toString()};
         final String[] unlock = {lock[0], isRoot ? "-i" : "u+w", lock[2]};
-        assumeTrue(run(lock) == 0, "neither permission bits nor the immutable flag bind this user here");
+        assumeTrue(Subprocess.succeeds(lock), "neither permission bits nor the immutable flag bind this user here");
         try {
             assertThatThrownBy(() -> Journal.open(new Journal.Context().directory(locked)))
                     .isInstanceOf(JournalException.class)
@@ -154,7 +155,7 @@ class JournalOwnerTest {
                             locked + " cannot be written by user " + System.getProperty("user.name") + " (")
                     .hasMessageEndingWith("); give it write permission there, or choose another --dir");
         } finally {
-            assertThat(run(unlock)).isZero();
+            assertThat(Subprocess.succeeds(unlock)).isTrue();
         }
     }
 
@@ -164,13 +165,5 @@ class JournalOwnerTest {
 
     private Journal open() {
         return Journal.open(CrashImage.context(directory, 1 << 20));
-    }
-
-    private static int run(final String... command) throws Exception {
-        try {
-            return new ProcessBuilder(command).start().waitFor();
-        } catch (final IOException ex) {
-            return -1;
-        }
     }
 }

@@ -3,9 +3,9 @@ package io.stowage.server.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.stowage.faults.Subprocess;
 import io.stowage.probe.MemoryPages;
 import io.stowage.probe.Reading;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.file.Files;
@@ -89,10 +89,10 @@ class JournalPagesTest {
     }
 
     private static long bytesOnDisk(final Path file) throws Exception {
-        final Process stat = new ProcessBuilder("stat", "-c", "%b", file.toString()).start();
-        try (BufferedReader blocks = stat.inputReader()) {
-            return 512 * Long.parseLong(blocks.readLine());
-        }
+        return 512
+                * Long.parseLong(Subprocess.of("stat", "-c", "%b", file.toString())
+                        .runChecked()
+                        .strip());
     }
 
     private void append(final JournalAppender appender) {

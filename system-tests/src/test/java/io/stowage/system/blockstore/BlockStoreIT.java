@@ -2,12 +2,11 @@ package io.stowage.system.blockstore;
 
 import io.stowage.faults.FreePorts;
 import io.stowage.system.blockstore.BlockStoreFaults.Kind;
+import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.fixture.SmallServer;
 import io.stowage.tools.Cli;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,10 +49,7 @@ class BlockStoreIT {
     }
 
     static ServerProcess serve(final Path directory, final int port) {
-        final List<String> args =
-                new ArrayList<>(List.of("serve", "--dir", directory.toString(), "--port", String.valueOf(port)));
-        args.addAll(SmallServer.settings());
-        final ServerProcess server = ServerProcess.start(args.toArray(String[]::new));
+        final ServerProcess server = SmallServer.start(Program.present(), directory, port);
         server.await("serving cluster ");
         return server;
     }

@@ -3,6 +3,7 @@ package io.stowage.system.blockstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.faults.FreePorts;
+import io.stowage.faults.Subprocess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,14 +32,14 @@ class BlockStoreScriptIT {
     @Timeout(600)
     void shouldStartAllPartsAndEndThem() throws IOException, InterruptedException {
         for (int start = 1; start <= 2; start++) {
-            final ProcessBuilder command = new ProcessBuilder("../examples/blockstore", directory.toString());
-            command.environment().put("STOWAGE_BUILD", "off");
-            command.environment().put("BLOCKSTORE_PORT", String.valueOf(port));
+            final Subprocess command = Subprocess.of("../examples/blockstore", directory.toString());
+            command.environment("STOWAGE_BUILD", "off");
+            command.environment("BLOCKSTORE_PORT", String.valueOf(port));
             if (start == 2) {
-                command.environment().put("BLOCKSTORE_FAST", "64M");
-                command.environment().put("BLOCKSTORE_NODE", "3");
+                command.environment("BLOCKSTORE_FAST", "64M");
+                command.environment("BLOCKSTORE_NODE", "3");
             }
-            final Process script = command.redirectErrorStream(true).start();
+            final Process script = command.start();
             final List<ProcessHandle> parts = new ArrayList<>();
             try {
                 final BufferedReader said = script.inputReader(StandardCharsets.UTF_8);
@@ -69,16 +70,16 @@ class BlockStoreScriptIT {
         }
     }
 
-    private void startVolumesAgain(final ProcessBuilder all) throws IOException, InterruptedException {
+    private void startVolumesAgain(final Subprocess all) throws IOException, InterruptedException {
         final Path pid = directory.resolve("volumes.pid");
-        final ProcessBuilder command = all.command("../examples/blockstore", directory.toString(), "volumes");
+        final Subprocess command = all.arguments("volumes");
         assertThat(command.start().inputReader(StandardCharsets.UTF_8).readLine())
                 .contains("volumes still runs");
         final ProcessHandle old =
                 ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow();
         old.destroy();
         old.onExit().join();
-        command.environment().put("_JAVA_OPTIONS", "-Xmx30m");
+        command.environment("_JAVA_OPTIONS", "-Xmx30m");
         final Process again = command.start();
         try {
             assertThat(again.inputReader(StandardCharsets.UTF_8).lines().anyMatch(line -> line.startsWith("serves")))
@@ -104,9 +105,6 @@ class BlockStoreScriptIT {
     }
 
     private static String curl(final String method, final String url) throws IOException {
-        final Process curl = new ProcessBuilder("curl", "-sS", "-X", method, url)
-                .redirectErrorStream(true)
-                .start();
-        return new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return Subprocess.of("curl", "-sS", "-X", method, url).run().out();
     }
 }

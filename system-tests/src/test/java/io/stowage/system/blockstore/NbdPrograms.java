@@ -2,10 +2,10 @@ package io.stowage.system.blockstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.faults.Subprocess;
 import io.stowage.tools.Cli;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class NbdPrograms implements AutoCloseable {
     /** Returns a URI that outlasts the volume service, because it goes through QEMU as a virtual machine does. */
     String relay(final String volume) throws IOException {
         final Path socket = root.resolve(volume + ".sock");
-        relays.add(new ProcessBuilder(
+        relays.add(Subprocess.of(
                         "qemu-nbd",
                         "--persistent",
                         "--shared=4",
@@ -45,15 +45,14 @@ final class NbdPrograms implements AutoCloseable {
                         socket.toString(),
                         "--image-opts",
                         imageOptions(volume))
-                .redirectErrorStream(true)
-                .redirectOutput(root.resolve(volume + "-relay.log").toFile())
+                .outputTo(root.resolve(volume + "-relay.log"))
                 .start());
         store.await(() -> Files.exists(socket) ? "" : "qemu-nbd does not listen");
         return "nbd+unix:///?socket=" + socket;
     }
 
     /** Returns the results of fio's jobs. The options are separated by spaces. Any I/O error or wrong byte fails it. */
-    JsonNode fio(final String uri, final String options) throws IOException, InterruptedException {
+    JsonNode fio(final String uri, final String options) throws IOException {
         final Path report = Files.createTempFile(root, "fio", ".json");
         final List<String> command = new ArrayList<>(List.of(
                 "fio",
@@ -71,25 +70,10 @@ final class NbdPrograms implements AutoCloseable {
         return jobs;
     }
 
-    String run(final String... command) throws IOException, InterruptedException {
+    String run(final String... command) throws IOException {
         final List<String> words = new ArrayList<>(List.of(command));
         words.set(0, find(command[0]));
-        final Path log = Files.createTempFile(root, command[0], ".log");
-        final Process process = new ProcessBuilder(words)
-                .directory(root.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            final int status = process.waitFor();
-            final String said = Files.readString(log, StandardCharsets.ISO_8859_1);
-            assertThat(status).as("%s: %s", words, said).isZero();
-            Files.delete(log);
-            return said;
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-        }
+        return Subprocess.of(words).in(root).runChecked();
     }
 
     /** The programs for file systems are not on every user's path. Empty where there is none. */

@@ -91,10 +91,8 @@ final class RackLoss {
             loss.configure();
             try (LivingChunks others = Rack.start(members.datagramChannel(), members.secret(Role.CHUNK), 1, RACKS - 1);
                     ServerProcess doomed = ServerProcess.start(
-                            List.of(),
-                            List.of(),
                             FleetProcess.present(),
-                            Rack.class.getName(),
+                            Rack.class,
                             members.datagramChannel(),
                             "0",
                             members.directory(0).resolve("secrets").toString())) {

@@ -1,17 +1,16 @@
 package io.stowage.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.stowage.faults.Subprocess;
 import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.fixture.PreloadLibrary;
 import io.stowage.system.load.FaultClients;
 import io.stowage.tools.Cli;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -87,7 +86,7 @@ class UnfitLeaderIT {
         return fleet.process(member).output().getLast();
     }
 
-    private MemberFleet startFleet(final String livenessTimeout) throws IOException, InterruptedException {
+    private MemberFleet startFleet(final String livenessTimeout) throws IOException {
         return MemberFleet.behind(
                 List.of("env", "LD_PRELOAD=" + compileFaults()),
                 scratch.resolve("files"),
@@ -138,21 +137,8 @@ class UnfitLeaderIT {
         return leader;
     }
 
-    private Path compileFaults() throws IOException, InterruptedException {
-        final Path source = scratch.resolve("faulty.c");
-        try (InputStream resource = Objects.requireNonNull(UnfitLeaderIT.class.getResourceAsStream("/disk/faulty.c"))) {
-            Files.copy(resource, source);
-        }
-        final Path library = scratch.resolve("faulty.so");
-        try {
-            assertThat(new ProcessBuilder("cc", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl")
-                            .inheritIO()
-                            .start()
-                            .waitFor())
-                    .isZero();
-        } catch (final IOException missing) {
-            abort("there is no C compiler: " + missing.getMessage());
-        }
-        return library;
+    private Path compileFaults() throws IOException {
+        Subprocess.assumeInstalled("cc");
+        return PreloadLibrary.compile("/disk/faulty.c", scratch);
     }
 }

@@ -3,10 +3,8 @@ package io.stowage.system.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.faults.FreePorts;
-import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
-import io.stowage.tools.Stowage;
 import io.stowage.tools.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,25 +103,21 @@ class AgentDisksIT {
                 + " chunk-directories = [\"" + first + "\"%s] }";
         final Path file = Files.writeString(home.resolve("stowage.conf"), disks.replace("%s", ""));
         try (TestServer server = TestServer.launch(directory.resolve("server"));
-                ServerProcess agent = ServerProcess.start(
+                ServerProcess agent = ServerProcess.startThrough(
                         List.of("env", "--default-signal=HUP"),
-                        List.of(),
-                        Program.present(),
-                        Stowage.class.getName(),
                         "agent",
                         "--dir",
                         home.toString(),
                         "--connect",
                         server.endpoint())) {
             agent.await("chunk 1 is HEALTHY");
-            final ProcessBuilder hangup = new ProcessBuilder("sh", "-c", "kill -HUP " + agent.pid());
 
             Files.writeString(file, "agent {");
-            hangup.start().waitFor();
+            agent.signal("HUP");
             agent.await("reload failed");
 
             Files.writeString(file, disks.replace("%s", ", \"" + directory.resolve("disk-2") + '"'));
-            hangup.start().waitFor();
+            agent.signal("HUP");
             agent.await("chunk 2 is HEALTHY");
 
             // when a disk that works is replaced

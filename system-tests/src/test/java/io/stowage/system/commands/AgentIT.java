@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.stowage.faults.FreePorts;
-import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
-import io.stowage.tools.Stowage;
 import io.stowage.tools.cli.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,11 +105,8 @@ class AgentIT {
 
     @Test
     void shouldNotTakeLoopbackForItsIdentityWhileTheNetworkIsDown() {
-        try (ServerProcess agent = ServerProcess.start(
+        try (ServerProcess agent = ServerProcess.startThrough(
                 List.of("unshare", "--map-root-user", "--net"),
-                List.of(),
-                Program.present(),
-                Stowage.class.getName(),
                 "agent",
                 "--dir",
                 scratch.resolve("agent").toString(),

@@ -3,6 +3,8 @@ package io.stowage.system.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.stowage.faults.Subprocess;
+import io.stowage.faults.Subprocess.Result;
 import io.stowage.tools.Cli;
 import io.stowage.tools.TestServer;
 import io.stowage.tools.cli.ExitCode;
@@ -40,13 +42,11 @@ class LauncherIT {
     @TempDir
     private Path scratch;
 
-    private record Ended(int status, String out, String err) {}
-
     @Test
     void shouldRunFromAnyDirectory() throws Exception {
         assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
 
-        final Ended ended = run(scratch, Map.of(), ROOT.resolve("stowage").toString(), "--version");
+        final Result ended = run(scratch, Map.of(), ROOT.resolve("stowage").toString(), "--version");
 
         assertThat(ended.err()).isEmpty();
         assertThat(ended.status()).isZero();
@@ -69,7 +69,7 @@ class LauncherIT {
         assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
         final Path link = Files.createSymbolicLink(scratch.resolve("stw"), ROOT.resolve("stowage"));
 
-        final Ended ended = run(scratch, Map.of(), link.toString(), "nonsense");
+        final Result ended = run(scratch, Map.of(), link.toString(), "nonsense");
 
         assertThat(ended.status()).isEqualTo(ExitCode.USAGE);
         assertThat(ended.err()).isEqualTo("stowage: 'nonsense' is not known here (try 'stowage --help')\n");
@@ -79,7 +79,7 @@ class LauncherIT {
     void shouldCheckEachMemoryAccessInTheSimulator() throws Exception {
         assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
 
-        final Ended ended =
+        final Result ended =
                 run(scratch, Map.of("STOWAGE_OPTS", "-XshowSettings:properties"), ROOT + "/stowage", "sim", "--help");
 
         assertThat(ended.err()).contains("io.stowage.bounds.unchecked = false");
@@ -90,7 +90,7 @@ class LauncherIT {
         assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
 
         // The shell makes the name: this machine's own locale may not know it.
-        final Ended ended = run(
+        final Result ended = run(
                 scratch,
                 Map.of("LC_ALL", "C", "STOWAGE", ROOT.resolve("stowage").toString()),
                 "sh",
@@ -137,7 +137,7 @@ class LauncherIT {
             assertRuns(softly, "recording without sharing", with(plain, "STOWAGE_OPTS", "-Xshare:off"), status);
 
             // The first one notes what it loads, and says nothing of that.
-            final Ended first = run(scratch, plain, status);
+            final Result first = run(scratch, plain, status);
             assertThat(first.err()).isEmpty();
             assertThat(Cli.parse(first.out()).get("cluster").stringValue()).isEqualTo(running.clusterId());
             final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
@@ -146,7 +146,7 @@ class LauncherIT {
                 TimeUnit.MILLISECONDS.sleep(100);
             }
 
-            final Ended second = run(scratch, logged, status);
+            final Result second = run(scratch, logged, status);
             assertThat(second.err())
                     .contains("Opened AOT cache " + caches(caches).getFirst());
             assertThat(Cli.parse(second.out()).get("cluster").stringValue()).isEqualTo(running.clusterId());
@@ -156,7 +156,7 @@ class LauncherIT {
 
             // Other libraries are another build, whose first command makes a cache of its own.
             Files.createSymbolicLink(lib.resolve("more.jar"), anyJar(lib));
-            final Ended third = run(scratch, logged, installed, "--version");
+            final Result third = run(scratch, logged, installed, "--version");
             assertThat(third.status()).isZero();
             assertThat(third.err()).doesNotContain("startup-");
         }
@@ -211,7 +211,7 @@ class LauncherIT {
             final Map<String, String> variables,
             final String... command)
             throws Exception {
-        final Ended ended = run(scratch, variables, command);
+        final Result ended = run(scratch, variables, command);
         softly.assertThat(ended.status()).as(when).isZero();
     }
 
@@ -230,12 +230,11 @@ class LauncherIT {
         final Path caches = Files.createDirectories(scratch.resolve("caches/stowage"));
         final String home = scratch.resolve("caches").toString();
         final String data = scratch.resolve("server").toString();
-        final ProcessBuilder first = new ProcessBuilder(installed, "serve", "--dir", data, "--port", "0")
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        first.environment().put("XDG_CACHE_HOME", home);
-        first.environment().remove("STOWAGE_CACHE");
-        final Process server = first.start();
+        final Process server = Subprocess.of(installed, "serve", "--dir", data, "--port", "0")
+                .environment("XDG_CACHE_HOME", home)
+                .withoutEnvironment("STOWAGE_CACHE")
+                .discardOutput()
+                .start();
         try {
             final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
             while (caches(caches).isEmpty()) {
@@ -249,7 +248,7 @@ class LauncherIT {
             server.waitFor();
         }
 
-        final Ended second = run(
+        final Result second = run(
                 scratch,
                 Map.of("XDG_CACHE_HOME", home, "STOWAGE_OPTS", "-Xlog:class+load:stdout " + LOAD_MACHINE_CODE),
                 installed,
@@ -290,7 +289,7 @@ class LauncherIT {
     void shouldNameWhatItSawWhereNoJavaFits() throws Exception {
         final Path old = home("old", "17.0.2");
 
-        final Ended ended = run(
+        final Result ended = run(
                 scratch,
                 Map.of("JAVA_HOME", old.toString()),
                 "sh",
@@ -304,7 +303,7 @@ class LauncherIT {
     void shouldPreferTheToldJava() throws Exception {
         final Path told = home("told", "99.0.1");
 
-        final Ended ended = run(
+        final Result ended = run(
                 scratch,
                 Map.of("JAVA_HOME", told.toString()),
                 "sh",
@@ -326,7 +325,7 @@ class LauncherIT {
                 }
                 """);
 
-        final Ended ended = run(scratch, Map.of(), "sh", copy.toString(), "up");
+        final Result ended = run(scratch, Map.of(), "sh", copy.toString(), "up");
 
         assertThat(ended.status()).isEqualTo(1);
         assertThat(ended.out()).isEmpty();
@@ -346,25 +345,14 @@ class LauncherIT {
         return home;
     }
 
-    private Ended run(final Path directory, final Map<String, String> environment, final String... command)
+    private Result run(final Path directory, final Map<String, String> environment, final String... command)
             throws Exception {
-        final Path out = scratch.resolve("out.txt");
-        final Path err = scratch.resolve("err.txt");
-        final ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile());
-        builder.environment().put("STOWAGE_BUILD", "off");
-        builder.environment().putAll(environment);
-        final Process process = builder.start();
-        try {
-            assertThat(process.waitFor(60, TimeUnit.SECONDS)).as("ended").isTrue();
-            return new Ended(
-                    process.exitValue(),
-                    Files.readString(out, StandardCharsets.UTF_8),
-                    Files.readString(err, StandardCharsets.UTF_8));
-        } finally {
-            process.destroyForcibly();
-        }
+        return Subprocess.of(command)
+                .in(directory)
+                .environment("STOWAGE_BUILD", "off")
+                .environment(environment)
+                .separateErrors()
+                .timeoutSeconds(60)
+                .run();
     }
 }

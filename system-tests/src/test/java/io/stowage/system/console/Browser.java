@@ -3,8 +3,8 @@ package io.stowage.system.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.common.text.Json;
+import io.stowage.faults.Subprocess;
 import io.stowage.tools.Cli;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -44,8 +44,8 @@ final class Browser implements AutoCloseable {
 
     /** Null where it is not installed, which it says. */
     static @Nullable Browser start(final Path directory) throws IOException {
-        final Optional<Path> chromium = onPath("chromium");
-        final Optional<Path> driver = onPath("chromedriver");
+        final Optional<Path> chromium = Subprocess.find("chromium");
+        final Optional<Path> driver = Subprocess.find("chromedriver");
         if (chromium.isEmpty() || driver.isEmpty()) {
             System.err.println("SKIPPED: " + ABSENT);
             return null;
@@ -53,19 +53,10 @@ final class Browser implements AutoCloseable {
         return new Browser(chromium.orElseThrow(), driver.orElseThrow(), directory);
     }
 
-    private static Optional<Path> onPath(final String program) {
-        return Stream.of(Objects.toString(System.getenv("PATH"), "").split(File.pathSeparator, -1))
-                .map(folder -> Path.of(folder, program))
-                .filter(Files::isExecutable)
-                .findFirst();
-    }
-
     private Browser(final Path chromium, final Path chromedriver, final Path directory) throws IOException {
         final Path log = Files.createDirectories(directory).resolve("chromedriver.log");
-        driver = new ProcessBuilder(chromedriver.toString(), "--port=0")
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+        driver =
+                Subprocess.of(chromedriver.toString(), "--port=0").outputTo(log).start();
         final List<String> flags = new ArrayList<>(List.of(
                 "--headless",
                 "--disable-gpu",

@@ -3,7 +3,7 @@ package io.stowage.system.cpp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.File;
+import io.stowage.faults.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,10 +15,8 @@ record CppBuild(Path folder) {
     private static final Path SOURCES = Path.of("..", "cpp").toAbsolutePath();
 
     /** {@code CXXFLAGS} count, as for sanitizers. */
-    CppBuild make(final String... targets) throws IOException, InterruptedException {
-        assumeTrue(
-                has("cmake") && has("make") && has("c++"),
-                "cmake, make or c++ is not on the PATH: the C++ client was not tested");
+    CppBuild make(final String... targets) throws IOException {
+        Subprocess.assumeInstalled("cmake", "make", "c++");
         // Each library is one translation unit, so that the large headers are read once.
         final String said = run(
                 "cmake",
@@ -40,7 +38,7 @@ record CppBuild(Path folder) {
         return folder.resolve("build").resolve(name);
     }
 
-    Path volumeService() throws IOException, InterruptedException {
+    Path volumeService() throws IOException {
         final Path program = folder.resolve("example").resolve("volumes");
         if (!Files.exists(program)) {
             final Path installed = folder.resolve("installed");
@@ -52,21 +50,7 @@ record CppBuild(Path folder) {
     }
 
     /** Runs a command that must succeed. */
-    String run(final String... command) throws IOException, InterruptedException {
-        final Path output = folder.resolve("output");
-        final int status = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start()
-                .waitFor();
-        final String said = Files.readString(output);
-        assertThat(status).as(said).isZero();
-        return said;
-    }
-
-    private static boolean has(final String program) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(each -> Files.isExecutable(Path.of(each, program)));
+    String run(final String... command) throws IOException {
+        return Subprocess.of(command).in(folder).runChecked();
     }
 }

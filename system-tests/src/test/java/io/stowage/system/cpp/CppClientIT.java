@@ -10,6 +10,7 @@ import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.faults.FreePorts;
+import io.stowage.faults.Subprocess;
 import io.stowage.probe.EchoResponder;
 import io.stowage.probe.PathProbe;
 import io.stowage.probe.Reading;
@@ -338,7 +339,7 @@ class CppClientIT {
 
     private static Process daemon(
             final Path said, final String server, final Path data, final Path disk, final int port) throws IOException {
-        return new ProcessBuilder(
+        return Subprocess.of(
                         build.program("daemon").toString(),
                         "--server",
                         server,
@@ -350,8 +351,7 @@ class CppClientIT {
                         IP,
                         "--port",
                         Integer.toString(port))
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(said.toFile()))
+                .appendOutputTo(said)
                 .start();
     }
 

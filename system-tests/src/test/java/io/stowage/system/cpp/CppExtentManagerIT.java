@@ -10,6 +10,7 @@ import io.stowage.codecs.Tier;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.faults.Authority;
 import io.stowage.faults.FreePorts;
+import io.stowage.faults.Subprocess;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.sdk.ExtentManagerTrial;
 import io.stowage.tools.Cli;
@@ -197,14 +198,14 @@ class CppExtentManagerIT {
         input.writeBytes("create disk " + ExtentManagerTrial.EXTENTS + "\n");
 
         // when, then
-        trial.run(new ProcessBuilder(
+        trial.run(Subprocess.of(
                         program,
                         String.join(",", trial.members()),
                         "7",
                         scratch.resolve("table").toString(),
                         trial.ca().toString(),
                         trial.secrets().toString())
-                .redirectInput(commands.toFile()));
+                .inputFrom(commands));
         assertThat(trial.output()).contains("session lost: ");
 
         // when: the volume is attached to a node that lacks some of its replicas; each node has the id of its chunk
@@ -431,10 +432,7 @@ class CppExtentManagerIT {
             final List<String> command =
                     new ArrayList<>(List.of(build.volumeService().toString(), server, "7", table.toString()));
             Stream.of(files).map(Path::toString).forEach(command::add);
-            process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile())
-                    .start();
+            process = Subprocess.of(command).outputTo(output).start();
             keep(this);
         }
 

@@ -1,5 +1,6 @@
 package io.stowage.system.cpp;
 
+import io.stowage.faults.Subprocess;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -19,9 +20,7 @@ final class CppPuppet implements Puppet, AutoCloseable {
 
     CppPuppet(final Path program, final Puppet listener) throws IOException {
         this.listener = listener;
-        process = new ProcessBuilder(program.toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        process = Subprocess.of(program.toString()).separateErrors().start();
         in = process.inputReader(StandardCharsets.US_ASCII);
         out = process.outputWriter(StandardCharsets.US_ASCII);
     }

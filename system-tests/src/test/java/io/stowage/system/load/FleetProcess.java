@@ -91,8 +91,7 @@ public final class FleetProcess implements AutoCloseable {
 
     /** Comes up at a server, and waits until it is at work. */
     public static FleetProcess start(final Program program, final String... args) {
-        final ServerProcess process =
-                ServerProcess.start(List.of(), List.of(), program, FleetProgram.class.getName(), args);
+        final ServerProcess process = ServerProcess.start(program, FleetProgram.class, args);
         process.await(FleetProgram.AT_WORK);
         return new FleetProcess(process);
     }

@@ -9,7 +9,6 @@ import io.stowage.codecs.Role;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.fixture.SmallServer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -26,10 +25,9 @@ class LivingChunksIT {
 
     @Test
     void shouldKeepAliveWhileTheTestWaitsForSomethingElse() throws InterruptedException {
-        final List<String> args = new ArrayList<>(List.of("serve", "--dir", scratch.toString(), "--port", "0"));
-        args.addAll(SmallServer.settings());
+
         try (FaultClients clients = new FaultClients();
-                ServerProcess server = ServerProcess.start(args.toArray(String[]::new))) {
+                ServerProcess server = SmallServer.start(scratch)) {
             final String channel = SmallServer.channel(server);
             clients.connectChunks(channel);
             try (BlockingOperator operator =

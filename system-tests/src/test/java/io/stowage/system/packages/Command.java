@@ -1,12 +1,7 @@
 package io.stowage.system.packages;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.stowage.faults.Subprocess;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** A program of the system or of a package that ends by itself, and must succeed. */
 final class Command {
@@ -15,23 +10,10 @@ final class Command {
     private Command() {}
 
     /** Runs it, and tells what it said on both of its outputs. */
-    static String run(final String... command) throws IOException, InterruptedException {
-        final Path said = Files.createTempFile("stowage-command-", ".log");
-        final ProcessBuilder builder =
-                new ProcessBuilder(List.of(command)).redirectErrorStream(true).redirectOutput(said.toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("STOWAGE_"));
-        final Process process = builder.start();
-        try {
-            final String name = String.join(" ", command);
-            assertThat(process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS))
-                    .as("%s ends", name)
-                    .isTrue();
-            final String text = Files.readString(said);
-            assertThat(process.exitValue()).as("%s: %s", name, text).isZero();
-            return text;
-        } finally {
-            process.destroyForcibly();
-            Files.delete(said);
-        }
+    static String run(final String... command) throws IOException {
+        return Subprocess.of(command)
+                .withoutEnvironment("STOWAGE_.*")
+                .timeoutSeconds(LIMIT_SECONDS)
+                .runChecked();
     }
 }

@@ -3,6 +3,7 @@ package io.stowage.system.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.faults.FreePorts;
+import io.stowage.faults.Subprocess;
 import io.stowage.tools.Cli;
 import io.stowage.tools.cli.Version;
 import java.io.BufferedReader;
@@ -106,9 +107,8 @@ class ReleaseIT {
                 .startsWith("stowage " + VERSION)
                 .doesNotContain("SNAPSHOT");
 
-        final Process server = new ProcessBuilder(
+        final Process server = Subprocess.of(
                         launcher, "serve", "--dir", directory, "--port", "" + port, "--seconds", "300")
-                .redirectErrorStream(true)
                 .start();
         try (BufferedReader log = server.inputReader()) {
             assertThat(log.lines().anyMatch(line -> line.contains("serving cluster ")))
@@ -123,7 +123,7 @@ class ReleaseIT {
                     threeChunks().toString());
 
             assertThat(Command.run(
-                            System.getProperty("java.home") + "/bin/java",
+                            Subprocess.JAVA,
                             "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
                             "-cp",
                             libraries.resolveSibling("classes") + ":" + libraries + "/*",

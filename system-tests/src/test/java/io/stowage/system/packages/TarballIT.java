@@ -21,7 +21,7 @@ class TarballIT {
     private static Path root;
 
     @BeforeAll
-    static void unpack() throws IOException, InterruptedException {
+    static void unpack() throws IOException {
         final String tarball = "../tools/target/stowage-" + Version.text() + ".tar.gz";
         Command.run("tar", "-xzf", tarball, "-C", root.toString(), "--strip-components=1", "--exclude=*.jar");
     }

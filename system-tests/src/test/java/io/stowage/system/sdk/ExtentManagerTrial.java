@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.TlsFiles;
 import io.stowage.codecs.Role;
+import io.stowage.faults.Subprocess;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
 import java.io.IOException;
@@ -81,7 +82,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
     }
 
     /** Starts the extent manager and runs all steps. */
-    public void run(final ProcessBuilder program) {
+    public void run(final Subprocess program) {
         start(program);
         loseChunk();
         correctRacks();
@@ -90,12 +91,10 @@ public final class ExtentManagerTrial implements AutoCloseable {
     }
 
     /** Starts the extent manager, after killing any earlier one, and waits for its extents. */
-    public void start(final ProcessBuilder program) {
+    public void start(final Subprocess program) {
         stopManager();
         try {
-            manager = program.redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .start();
+            manager = program.appendOutputTo(log).start();
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

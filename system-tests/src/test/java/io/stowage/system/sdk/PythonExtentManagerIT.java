@@ -1,9 +1,9 @@
 package io.stowage.system.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.stowage.codecs.Role;
+import io.stowage.faults.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,11 +27,11 @@ class PythonExtentManagerIT {
     private Path scratch;
 
     @Test
-    void shouldKeepItsExtentsThroughALossCorrectedRacksADrainAndAFailover() throws IOException, InterruptedException {
-        requirePython();
+    void shouldKeepItsExtentsThroughALossCorrectedRacksADrainAndAFailover() throws IOException {
+        Subprocess.assumeInstalled("python3");
         final Path data = scratch.resolve("data");
         try (ExtentManagerTrial trial = new ExtentManagerTrial(scratch)) {
-            final ProcessBuilder example = new ProcessBuilder(
+            final Subprocess example = Subprocess.of(
                     "python3",
                     "-I",
                     "-S",
@@ -97,14 +97,6 @@ class PythonExtentManagerIT {
         try (Stream<Path> files = Files.walk(data)) {
             assertThat(files.filter(file -> file.toFile().getName().startsWith("extent-")))
                     .hasSize(3 * ExtentManagerTrial.EXTENTS);
-        }
-    }
-
-    private static void requirePython() throws InterruptedException {
-        try {
-            new ProcessBuilder("python3", "--version").start().waitFor();
-        } catch (final IOException missing) {
-            abort("the Python example is not run: there is no python3");
         }
     }
 }

@@ -130,7 +130,7 @@ class ServiceManagerIT {
     }
 
     private static ServerProcess example(final String... args) {
-        return ServerProcess.start(List.of(), List.of(), Program.present(), ServiceManager.class.getName(), args);
+        return ServerProcess.start(Program.present(), ServiceManager.class, args);
     }
 
     private SessionContext session(final MemberFleet fleet, final Role role) {

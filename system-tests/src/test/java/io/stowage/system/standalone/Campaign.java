@@ -15,8 +15,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -204,11 +202,8 @@ public final class Campaign {
 
     private ServerProcess start(final int round) {
         final Program program = programs.apply(round);
-        final List<String> args =
-                new ArrayList<>(List.of("serve", "--dir", fault.directory().toString(), "--port", "0"));
-        args.addAll(SmallServer.settings("journal.sync=" + sync, "journal.block-bytes=" + BLOCK_BYTES + "B"));
-        args.addAll(SmallServer.options(program.settings().toArray(String[]::new)));
-        final ServerProcess server = ServerProcess.start(program, args.toArray(String[]::new));
+        final ServerProcess server = SmallServer.start(
+                program, fault.directory(), 0, "journal.sync=" + sync, "journal.block-bytes=" + BLOCK_BYTES + "B");
         channel = SmallServer.channel(server);
         return server;
     }

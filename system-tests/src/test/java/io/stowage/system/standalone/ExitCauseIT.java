@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.stowage.faults.FreePorts;
 import io.stowage.faults.LoopFileSystem;
+import io.stowage.faults.Subprocess;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.fixture.SmallServer;
 import java.io.IOException;
@@ -126,9 +127,7 @@ class ExitCauseIT {
         }
     }
 
-    private static void run(final String... command) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder(command).start().waitFor())
-                .as(String.join(" ", command))
-                .isZero();
+    private static void run(final String... command) throws IOException {
+        Subprocess.of(command).runChecked();
     }
 }

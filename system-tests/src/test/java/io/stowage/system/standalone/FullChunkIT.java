@@ -17,7 +17,6 @@ import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.fixture.SmallServer;
 import io.stowage.system.load.FaultClients;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,10 +92,7 @@ class FullChunkIT {
     }
 
     private ServerProcess start() {
-        final List<String> args = new ArrayList<>(
-                List.of("serve", "--dir", scratch.resolve("server").toString(), "--port", "0"));
-        args.addAll(SmallServer.settings());
-        return ServerProcess.start(args.toArray(String[]::new));
+        return SmallServer.start(scratch.resolve("server"));
     }
 
     private static BlockingOperator connect(final FaultClients clients, final String channel) {

@@ -9,8 +9,6 @@ import io.stowage.system.fixture.SmallServer;
 import io.stowage.system.load.FaultClients;
 import io.stowage.tools.cli.ExitCode;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,10 +52,6 @@ class SecondServerIT {
     }
 
     private ServerProcess start(final String... settings) {
-        final List<String> args =
-                new ArrayList<>(List.of("serve", "--dir", directory().toString(), "--port", "0"));
-        args.addAll(SmallServer.settings());
-        args.addAll(SmallServer.options(settings));
-        return ServerProcess.start(args.toArray(String[]::new));
+        return SmallServer.start(directory(), settings);
     }
 }

@@ -5,12 +5,10 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.codecs.Role;
 import io.stowage.faults.FreePorts;
-import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.fixture.SettableClock;
 import io.stowage.system.fixture.SmallServer;
 import io.stowage.system.load.FaultClients;
-import io.stowage.tools.Stowage;
 import io.stowage.tools.demo.FaultedFleet;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,12 +74,7 @@ public final class ServerClockSteps {
         final List<String> arguments =
                 new ArrayList<>(List.of("serve", "--dir", directory.toString(), "--port", Integer.toString(port)));
         arguments.addAll(SmallServer.settings());
-        final ServerProcess server = ServerProcess.start(
-                clock.prefix(),
-                List.of(),
-                Program.present(),
-                Stowage.class.getName(),
-                arguments.toArray(String[]::new));
+        final ServerProcess server = ServerProcess.startThrough(clock.prefix(), arguments.toArray(String[]::new));
         SmallServer.channel(server);
         return server;
     }

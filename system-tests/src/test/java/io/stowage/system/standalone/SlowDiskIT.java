@@ -9,11 +9,9 @@ import io.stowage.faults.LoopFileSystem;
 import io.stowage.probe.FileSystemProbe;
 import io.stowage.probe.FileSystemReport;
 import io.stowage.probe.KernelRoots;
-import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.load.FaultClients;
 import io.stowage.tools.Cli;
-import io.stowage.tools.Stowage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,15 +110,12 @@ class SlowDiskIT {
         } catch (final IOException refused) {
             return abort("no loop devices here: " + refused);
         }
-        open(ServerProcess.start(
+        open(ServerProcess.startThrough(
                         List.of(
                                 "sh",
                                 "-c",
                                 "echo $$ >\"$0\" && exec \"$@\"",
                                 group.resolve("cgroup.procs").toString()),
-                        List.of(),
-                        Program.present(),
-                        Stowage.class.getName(),
                         "agent",
                         "--dir=" + folder.resolve("agent"),
                         "--connect=" + server,

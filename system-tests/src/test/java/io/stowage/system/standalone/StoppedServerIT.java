@@ -10,8 +10,6 @@ import io.stowage.system.load.AcknowledgedSpace;
 import io.stowage.system.load.FaultClients;
 import io.stowage.system.load.ReservationLoad;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -119,8 +117,6 @@ class StoppedServerIT {
     }
 
     private ServerProcess start(final String... settings) {
-        final List<String> args = new ArrayList<>(List.of("serve", "--dir", directory.toString(), "--port", "0"));
-        args.addAll(SmallServer.settings(settings));
-        return ServerProcess.start(args.toArray(String[]::new));
+        return SmallServer.start(directory, settings);
     }
 }

@@ -2,6 +2,7 @@ package io.stowage.system.upgrade;
 
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.SessionEventDecoder;
+import io.stowage.faults.Subprocess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -87,7 +88,7 @@ final class NextSchema {
     /** As the module of the codecs does it. */
     private static void generate(final Path schema, final Path generated) throws IOException {
         final List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Subprocess.JAVA,
                 "@" + ROOT.resolve("tools/src/main/launcher/jvm.options").toAbsolutePath(),
                 "-Dsbe.output.dir=" + generated,
                 "-Dsbe.target.language=Java",
@@ -98,12 +99,7 @@ final class NextSchema {
                 "-Dsbe.java.precedence.checks.property.name=io.stowage.codecs.precedence.checks"));
         command.addAll(List.of(
                 "-cp", System.getProperty("java.class.path"), "uk.co.real_logic.sbe.SbeTool", schema.toString()));
-        final Process process =
-                new ProcessBuilder(command).redirectErrorStream(true).start();
-        final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.onExit().join().exitValue() != 0) {
-            throw new IOException("no codecs were generated: " + said);
-        }
+        Subprocess.of(command).runChecked();
     }
 
     private static void compile(final Path generated, final Path classes) throws IOException {

@@ -8,7 +8,6 @@ import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.fixture.SmallServer;
 import io.stowage.system.load.FleetProcess;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -76,9 +75,6 @@ class ReleasedClientIT {
     }
 
     private ServerProcess start(final Program program, final int port) {
-        final List<String> args = new ArrayList<>(
-                List.of("serve", "--dir", scratch.resolve("server").toString(), "--port", Integer.toString(port)));
-        args.addAll(SmallServer.settings());
-        return ServerProcess.start(program, args.toArray(String[]::new));
+        return SmallServer.start(program, scratch.resolve("server"), port);
     }
 }

@@ -8,7 +8,6 @@ import io.stowage.system.fixture.SmallServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -48,10 +47,7 @@ class ReleasedCommandsIT {
     }
 
     private void useServer(final Program commands, final Program server) {
-        final List<String> args = new ArrayList<>(
-                List.of("serve", "--dir", scratch.resolve("server").toString(), "--port", "0"));
-        args.addAll(SmallServer.settings());
-        try (ServerProcess process = ServerProcess.start(server, args.toArray(String[]::new))) {
+        try (ServerProcess process = SmallServer.start(server, scratch.resolve("server"), 0)) {
             final String channel = SmallServer.channel(process);
             final String endpoint = channel.substring(channel.indexOf('=') + 1);
             new Commands(commands, server, List.of("--connect", endpoint), scratch).work();
