@@ -95,7 +95,7 @@ final class Allocations {
             wish.result.completeExceptionally(stopped);
             return wish.result;
         }
-        if (prefetcher.isEnabled() && books.extent(id) == null) {
+        if (prefetcher.isEnabled() && isNew(id)) {
             final boolean isHit = takeFromStock(wish);
             prefetcher.onAllocation(wish.kind(), policy, isHit, timeNs);
             if (isHit) {
@@ -107,7 +107,7 @@ final class Allocations {
         return wish.result;
     }
 
-    /** Ends the wish, unless the stock is empty. */
+    /** Ends the wish, unless the stock is empty or the save is in doubt. */
     private boolean takeFromStock(final Wish wish) {
         try {
             Extent extent = prefetcher.take(wish.id, wish.kind(), wish.policy);
@@ -117,11 +117,23 @@ final class Allocations {
             if (extent == null) {
                 return false;
             }
+            if (books.table().isInDoubt(wish.id)) {
+                return false;
+            }
             wish.result.complete(extent);
         } catch (final IOException notSaved) {
             wish.result.completeExceptionally(notSaved);
         }
         return true;
+    }
+
+    /** False also if the table cannot answer. */
+    private boolean isNew(final long id) {
+        try {
+            return books.extent(id) == null;
+        } catch (final TableUnavailableException _) {
+            return false;
+        }
     }
 
     /** The extent is deleted before it has begun. */
@@ -142,13 +154,21 @@ final class Allocations {
         nowNs = timeNs;
         int work = answer();
         for (Wish wish; work < WISHES_PER_POLL && (wish = due.next(nowNs)) != null; work++) {
-            final Extent extent = books.extent(wish.id);
+            final Extent extent;
+            try {
+                extent = wish.result.isDone() ? null : books.extent(wish.id);
+            } catch (final TableUnavailableException _) {
+                askAgain(wish, PAUSE_NS);
+                continue;
+            }
             if (wish.result.isDone()) {
                 wishes.remove(wish.id, wish);
             } else if (extent != null) {
                 complete(wish, extent);
             } else if (prefetcher.isEnabled() && takeFromStock(wish)) {
                 wishes.remove(wish.id, wish);
+            } else if (books.table().isInDoubt(wish.id)) {
+                askAgain(wish, PAUSE_NS);
             } else if (!ask(protocol, wish)) {
                 due.add(wish, nowNs + SOON_NS);
                 break;

@@ -5,11 +5,13 @@ import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.Reposition;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Books {
     private static final int LEDGER_ROWS = 4_096;
 
-    private final ExtentTable table;
+    private final TableAccess table;
     private final ExtentLedger ledger = new ExtentLedger(LEDGER_ROWS);
 
     /**
@@ -36,13 +38,14 @@ final class Books {
     private final long[] extentsByWidth = new long[Long.SIZE];
     private final Map<Integer, Long> staleByChunk = new HashMap<>();
     private LongConsumer listener = _ -> {};
+    private Consumer<Extent> undoInsert = _ -> {};
 
-    Books(final ExtentTable table) {
+    Books(final Collection<Extent> extents, final TableAccess table) {
         this.table = table;
-        for (final Extent extent : table.extents()) {
+        for (final Extent extent : extents) {
             count(extent, 1);
             // Before the first census, which would take an extent in its preferred zone for poorly spread.
-            extentIndex.attach(extent.id(), 0, table.policy(extent).preferredZone(), false);
+            extentIndex.attach(extent.id(), 0, table.policyOrNone(extent).preferredZone(), false);
             for (final Segment segment : extent.segments()) {
                 ledger.preload(
                         segment.chunk(),
@@ -60,7 +63,11 @@ final class Books {
         listener = changes;
     }
 
-    ExtentTable table() {
+    void attach(final ExtentProtocol protocol) {
+        undoInsert = extent -> forget(protocol, extent);
+    }
+
+    TableAccess table() {
         return table;
     }
 
@@ -101,7 +108,7 @@ final class Books {
 
     /** The ledger takes it when the caller accepts the reply. */
     void add(final Extent extent, final long version) throws IOException {
-        table.save(extent);
+        table.insert(extent, undoInsert);
         noteVersion(extent.id(), version);
         count(extent, 1);
     }
@@ -117,7 +124,7 @@ final class Books {
 
     /** A stale segment keeps its space: it is renewed there, if it can be. */
     void markStale(final Extent extent, final int chunk) throws IOException {
-        change(extent, extent.with(extent.indexOf(chunk), new Segment(chunk, true)));
+        change(extent, extent.with(extent.indexOf(chunk), new Segment(chunk, true)), _ -> {});
     }
 
     /** A copy takes the place of a segment, and its reposition ends. */
@@ -126,14 +133,19 @@ final class Books {
             final Extent extent,
             final int index,
             final long generation,
-            final Reposition reposition)
+            final Reposition reposition,
+            final TableAccess.Outcome outcome)
             throws IOException {
-        change(
-                extent,
-                extent.with(index, new Segment(reposition.destination(), false)).withGeneration(generation));
-        drop(protocol, extent, extent.segments().get(index));
-        protocol.endReposition(reposition, true);
-        noteVersion(extent.id(), reposition.version());
+        final Extent after =
+                extent.with(index, new Segment(reposition.destination(), false)).withGeneration(generation);
+        change(extent, after, isStored -> {
+            if (isStored) {
+                drop(protocol, extent, extent.segments().get(index));
+                protocol.endReposition(reposition, true);
+                noteVersion(extent.id(), reposition.version());
+            }
+            outcome.onKnown(isStored);
+        });
     }
 
     /**
@@ -141,9 +153,22 @@ final class Books {
      *
      * @param version under which the ledger has counted the new segments; 0 if the old ones have only become thin.
      */
-    void convert(final ExtentProtocol protocol, final Extent before, final Extent after, final long version)
+    void convert(
+            final ExtentProtocol protocol,
+            final Extent before,
+            final Extent after,
+            final long version,
+            final TableAccess.Outcome outcome)
             throws IOException {
-        change(before, after);
+        change(before, after, isStored -> {
+            if (isStored) {
+                releaseLayout(protocol, before, version);
+            }
+            outcome.onKnown(isStored);
+        });
+    }
+
+    private void releaseLayout(final ExtentProtocol protocol, final Extent before, final long version) {
         final ExtentKind kind = before.kind();
         for (final Segment segment : before.segments()) {
             if (version == 0) {
@@ -162,8 +187,16 @@ final class Books {
         return version(id) == 0;
     }
 
-    void remove(final ExtentProtocol protocol, final Extent extent) throws IOException {
-        table.remove(extent.id());
+    void remove(final ExtentProtocol protocol, final Extent extent, final Runnable onRemoved) throws IOException {
+        table.write(extent.id(), null, isStored -> {
+            if (isStored) {
+                forget(protocol, extent);
+                onRemoved.run();
+            }
+        });
+    }
+
+    private void forget(final ExtentProtocol protocol, final Extent extent) {
         count(extent, -1);
         extentIndex.remove(extent.id());
         extent.segments().forEach(segment -> drop(protocol, extent, segment));
@@ -174,10 +207,34 @@ final class Books {
         lastNoted = null;
     }
 
-    private void change(final Extent before, final Extent after) throws IOException {
-        table.save(after);
-        count(before, -1);
-        count(after, 1);
+    private void change(final Extent before, final Extent after, final TableAccess.Outcome outcome) throws IOException {
+        try {
+            table.write(after.id(), after, isStored -> {
+                if (isStored) {
+                    count(before, -1);
+                    count(after, 1);
+                } else {
+                    addToIndex(before);
+                }
+                outcome.onKnown(isStored);
+            });
+        } catch (final IOException failure) {
+            if (table.isInDoubt(after.id()) && before.kind().equals(after.kind())) {
+                addToIndex(currentInBoth(before, after));
+            }
+            throw failure;
+        }
+    }
+
+    /** Spread reports and stop checks must hold whichever of the two the table has. */
+    private static Extent currentInBoth(final Extent before, final Extent after) {
+        return new Extent(
+                before.id(),
+                before.kind(),
+                before.generation(),
+                before.segments().stream()
+                        .map(each -> new Segment(each.chunk(), each.isStale() || !after.isCurrentOn(each.chunk())))
+                        .toList());
     }
 
     private void drop(final ExtentProtocol protocol, final Extent extent, final Segment segment) {

@@ -1,35 +1,63 @@
 package io.stowage.client.keeper;
 
 import io.stowage.client.StowageException;
+import io.stowage.client.keeper.CallFailures.Call;
+import io.stowage.codecs.ApplicationCall;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
 
-/** Calls of the application's {@link Disks}. They end on any thread; what follows from them happens on the one that polls. */
+/** Calls to the application's {@link Disks}, listeners and error handler. Futures complete on any thread; their results are handled on the polling thread. */
 final class Calls {
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int THROTTLED_PER_SECOND = 16;
+    private static final int RETRIES_PER_POLL = 64;
+
     private final Queue<Runnable> ended = new ConcurrentLinkedQueue<>();
+    private final Queue<StowageException> unreported = new ArrayDeque<>();
+    private final CallFailures failures = new CallFailures();
+    private final Map<Call, Runnable> undelivered = new HashMap<>();
+    private final Agenda<Call> redeliveries = new Agenda<>();
     private final ErrorHandler errors;
+    private int throttled;
+    private long nowNs;
 
     Calls(final ErrorHandler errors) {
         this.errors = errors;
     }
 
-    /** Exactly one of the two follows. A failure goes to the error handler too, as "cannot {@code what}". */
+    CallFailures failures() {
+        return failures;
+    }
+
+    /** Exactly one of the two callbacks follows. A failure also goes to the error handler, as "cannot {@code what}". */
     <T> void start(
+            final ApplicationCall kind,
+            final long subject,
             final String what,
             final Supplier<? extends CompletableFuture<T>> call,
             final Consumer<T> onDone,
             final Runnable onFailure) {
+        final CallFailures.Pending pending = failures.onStart(kind, subject);
         final CompletableFuture<?> _ = CompletableFuture.completedFuture(call)
                 .thenCompose(Supplier::get)
+                .thenApply(result -> Objects.requireNonNull(result, "the future completed with null"))
                 .whenComplete((result, failure) -> ended.add(() -> {
+                    failures.onEnd(pending);
                     if (failure == null) {
+                        failures.onSuccess(kind, subject);
                         onDone.accept(result);
                     } else {
+                        failures.onFailure(kind, subject);
                         onFailure.run();
                         tell(what, failure);
                     }
@@ -41,6 +69,30 @@ final class Calls {
         ended.add(call);
     }
 
+    /** Calls a listener. If that throws, the event is repeated until it is delivered, or replaced by a newer one of its subject. */
+    void deliver(final ApplicationCall kind, final long subject, final Runnable event) {
+        final Call call = new Call(kind, subject);
+        try {
+            event.run();
+            undelivered.remove(call);
+            redeliveries.remove(call);
+            failures.onSuccess(kind, subject);
+        } catch (final Exception failure) {
+            undelivered.put(call, event);
+            redeliveries.add(call, nowNs + SECOND_NS);
+            failures.onFailure(kind, subject);
+            reportThrottled("notify a listener", failure);
+        }
+    }
+
+    /** For calls that may fail for every extent or chunk at once. */
+    void reportThrottled(final String what, final Throwable failure) {
+        if (throttled < THROTTLED_PER_SECOND) {
+            throttled++;
+            tell(what, failure);
+        }
+    }
+
     void tell(final String what, final Throwable failure) {
         final Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
@@ -50,11 +102,24 @@ final class Calls {
     }
 
     void tell(final StowageException problem) {
-        errors.onError(problem);
+        unreported.add(problem);
     }
 
-    int poll() {
+    /** The last step of a poll, so that an error handler which throws interrupts nothing. */
+    void reportErrors() {
+        for (int i = unreported.size(); i > 0 && !unreported.isEmpty(); i--) {
+            errors.onError(unreported.remove());
+        }
+    }
+
+    int poll(final long timeNs) {
+        throttled = timeNs / SECOND_NS == nowNs / SECOND_NS ? throttled : 0;
+        nowNs = timeNs;
+        failures.advance(nowNs);
         int work = 0;
+        for (Call call; work < RETRIES_PER_POLL && (call = redeliveries.next(nowNs)) != null; work++) {
+            deliver(call.kind(), call.subject(), Objects.requireNonNull(undelivered.get(call)));
+        }
         for (Runnable next = ended.poll(); next != null; next = ended.poll()) {
             next.run();
             work++;

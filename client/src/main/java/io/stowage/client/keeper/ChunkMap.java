@@ -117,6 +117,19 @@ final class ChunkMap implements ChunkListing.Listener {
         return isKnown;
     }
 
+    /** True also for a chunk that the server no longer knows. */
+    boolean isLost(final int id) {
+        final Chunk chunk = chunks.get(id);
+        return chunk == null || chunk.isLost();
+    }
+
+    /** The chunks from which an extent's current segments can be read. */
+    List<Integer> readable(final Extent extent) {
+        return extent.currentChunks().stream()
+                .filter(id -> isAlive(id) && !isLost(id))
+                .toList();
+    }
+
     boolean isAlive(final int id) {
         final Chunk chunk = chunks.get(id);
         return chunk != null && chunk.isAlive();

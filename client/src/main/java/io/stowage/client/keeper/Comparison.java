@@ -1,5 +1,6 @@
 package io.stowage.client.keeper;
 
+import io.stowage.codecs.ApplicationCall;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -52,7 +53,7 @@ final class Comparison {
     private int marked;
     private long lost;
     private long unknown;
-    private boolean isSaved = true;
+    private boolean isComplete = true;
 
     Comparison(final Parts parts, final Repairs repairs, final Chunk chunk) {
         this.parts = parts;
@@ -79,19 +80,34 @@ final class Comparison {
         return unknown;
     }
 
-    /** Whether the table has taken all marks. */
-    boolean isSaved() {
-        return isSaved;
+    /** Whether the table has answered all lookups and saved all marks. */
+    boolean isComplete() {
+        return isComplete;
     }
 
     /** Returns the work done, in lookups; 0 if there is nothing to do now. */
     int step(final long nowNs) {
-        return switch (phase) {
-            case READ_TABLE -> readTable();
-            case CHECK_LISTING -> checkListing(nowNs);
-            case MARK_MISSING -> markMissing(nowNs);
-            case AWAIT_LISTING, DONE, FAILED -> 0;
-        };
+        try {
+            return switch (phase) {
+                case READ_TABLE -> readTable();
+                case CHECK_LISTING -> checkListing(nowNs);
+                case MARK_MISSING -> markMissing(nowNs);
+                case AWAIT_LISTING, DONE, FAILED -> 0;
+            };
+        } catch (final TableUnavailableException _) {
+            // Only one segment is skipped, so an unreadable extent does not hide what the others lack.
+            isComplete = false;
+            return SAVE_WORK;
+        }
+    }
+
+    private @Nullable Extent lookUpOrSkip(final long id) {
+        try {
+            return books.extent(id);
+        } catch (final TableUnavailableException _) {
+            isComplete = false;
+            return null;
+        }
     }
 
     private int readTable() {
@@ -99,7 +115,7 @@ final class Comparison {
         final @Nullable Extent[] extents = new Extent[ids.length];
         boolean isAnyExpected = false;
         for (int i = 0; i < ids.length; i++) {
-            final Extent extent = books.extent(ids[i]);
+            final Extent extent = lookUpOrSkip(ids[i]);
             if (extent != null && extent.generation() > 0 && extent.isCurrentOn(chunk.id())) {
                 extents[i] = extent;
                 isAnyExpected = true;
@@ -112,6 +128,8 @@ final class Comparison {
             phase = Phase.AWAIT_LISTING;
             parts.calls()
                     .start(
+                            ApplicationCall.LIST,
+                            chunk.id(),
                             "list the segments of chunk " + chunk.id(),
                             () -> parts.disks().list(chunk),
                             segments -> {
@@ -190,7 +208,7 @@ final class Comparison {
             books.markStale(extent, chunk.id());
         } catch (final IOException notSaved) {
             parts.calls().tell("save extent " + extent.id(), notSaved);
-            isSaved = false;
+            isComplete = false;
         }
         repairs.review(extent.id(), nowNs);
     }

@@ -104,12 +104,12 @@ final class Comparisons {
     private void end(final int chunk, final Comparison result, final long nowNs) {
         note(lostByChunk, chunk, result.lost());
         note(unknownByChunk, chunk, result.unknown());
-        if (result.isSaved() && result.lost() == 0 && undoubted.contains(chunk)) {
+        if (result.isComplete() && result.lost() == 0 && undoubted.contains(chunk)) {
             compared.add(chunk);
         }
         final long pauseNs =
                 result.lost() + result.unknown() > 0 ? Math.min(AFTER_FINDING_NS, spread(chunk)) : spread(chunk);
-        due.add(chunk, nowNs + (result.isSaved() ? pauseNs : AFTER_FAILURE_NS));
+        due.add(chunk, nowNs + (result.isComplete() ? pauseNs : AFTER_FAILURE_NS));
     }
 
     /** A little less than the interval, and not the same for all chunks, so that their turns drift apart. */

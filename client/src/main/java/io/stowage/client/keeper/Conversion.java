@@ -32,7 +32,7 @@ public final class Conversion {
     }
 
     /**
-     * {@return the chunks of all old segments, in order of preference; read the first {@link ExtentKind#needed}, whose
+     * {@return the chunks of the readable old segments, in order of preference; read the first {@link ExtentKind#needed}, whose
      * shard indexes {@link Extent#indexOf} returns}
      */
     public List<Chunk> sources() {
@@ -56,7 +56,7 @@ public final class Conversion {
     }
 
     /**
-     * {@return whether the extent was deleted or needs a repair, or the server was unreachable for too long; a
+     * {@return whether the extent was deleted or needs a repair, a destination has failed, or the server was unreachable for too long; a
      * long-running conversion should then stop and fail}
      */
     public boolean isCancelled() {

@@ -6,6 +6,7 @@ import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Tier;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,29 @@ import org.jspecify.annotations.Nullable;
  * @param segments its present segments.
  * @param pool     the pool of their chunks, in which the extent stays.
  */
-record ConversionPlan(Step step, ExtentKind from, List<Segment> segments, ExtentKind target, int pool) {
+record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> segments, ExtentKind target, int pool) {
+    /** Most urgent first. */
+    enum Cause {
+        /** A missing segment has no destination in the extent's tier. */
+        REBUILD,
+        /** A segment on a draining chunk has none. */
+        DRAIN,
+        /** The policy does not allow the present kind. */
+        POLICY,
+        /** The extent is idle or hot, or its tier is full. */
+        USAGE
+    }
+
+    /** Each has a queue of its own, so that one without quota or space holds up no other. */
+    record Lane(Cause cause, Step step) {
+        static final List<Lane> ALL = Arrays.stream(Cause.values())
+                .flatMap(cause -> Arrays.stream(Step.values()).map(step -> new Lane(cause, step)))
+                .toList();
+
+        /** These take their turns in the order of last use. */
+        static final Lane IDLE_SINKS = new Lane(Cause.USAGE, Step.SINK);
+    }
+
     enum Step {
         SINK(CommandKind.SINK, Purpose.SINK),
         ELEVATE(CommandKind.ELEVATE, Purpose.ELEVATE),
@@ -43,16 +66,24 @@ record ConversionPlan(Step step, ExtentKind from, List<Segment> segments, Extent
      * Null if the extent is as its policy wants it.
      *
      * @param isDue whether the extent should change its tier, if the policy allows both.
+     * @param blocked the repair for which the extent's tier has no destination, if any.
      */
     static @Nullable ConversionPlan of(
-            final Extent extent, final ExtentPolicy policy, final int pool, final boolean isDue) {
+            final Extent extent,
+            final ExtentPolicy policy,
+            final int pool,
+            final boolean isDue,
+            final @Nullable RepairPlan blocked) {
         final ExtentKind kind = extent.kind();
         final boolean isFast = kind.tier() == Tier.PERFORMANCE;
         final ExtentKind here = policy.kindIn(kind.tier());
         final ExtentKind there = isFast ? policy.capacity() : policy.performance();
-        if (there != null && (here == null || isDue)) {
+        if (there != null && (here == null || isDue || (blocked != null && helps(blocked, there)))) {
+            final Cause cause = blocked != null
+                    ? (blocked.isMove() ? Cause.DRAIN : Cause.REBUILD)
+                    : (here == null ? Cause.POLICY : Cause.USAGE);
             final Step step = isFast ? Step.SINK : policy.isPinned() ? Step.PIN : Step.ELEVATE;
-            return new ConversionPlan(step, kind, extent.segments(), there, pool);
+            return new ConversionPlan(cause, step, kind, extent.segments(), there, pool);
         }
         if (here == null) {
             return null;
@@ -65,6 +96,7 @@ record ConversionPlan(Step step, ExtentKind from, List<Segment> segments, Extent
             return null;
         }
         return new ConversionPlan(
+                Cause.POLICY,
                 priority == SpaceClass.priority(kind.spaceClass()) ? Step.THIN : Step.RECLASSIFY,
                 kind,
                 extent.segments(),
@@ -76,6 +108,19 @@ record ConversionPlan(Step step, ExtentKind from, List<Segment> segments, Extent
                         kind.pool(),
                         here.priority()),
                 pool);
+    }
+
+    /** A rebuild must not end with less redundancy than the degraded extent still has. */
+    private static boolean helps(final RepairPlan blocked, final ExtentKind other) {
+        return blocked.isMove() || other.segments() - other.needed() >= blocked.redundancyLeft();
+    }
+
+    boolean isRepair() {
+        return cause == Cause.REBUILD || cause == Cause.DRAIN;
+    }
+
+    Lane lane() {
+        return new Lane(cause, step);
     }
 
     boolean isInPlace() {

@@ -1,10 +1,13 @@
 package io.stowage.client.keeper;
 
+import io.stowage.codecs.PolicyObstacle;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.agrona.collections.Int2IntCounterMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a conversion that failed or was refused is tried again, and counts the refused ones. A refusal of space pauses all conversions that ask for the same,
@@ -21,18 +24,20 @@ final class ConversionRetries {
     private static final long FORGOTTEN_NS = TimeUnit.SECONDS.toNanos(30);
 
     private static final int FORGOTTEN_PER_POLL = 256;
+    private static final int FAILURES_TO_REPORT = 5;
 
     /** A refusal that should pass by itself counts only if it is repeated so often. */
     private static final int PASSING_REFUSALS = 6;
 
     /** @param avoided a chunk that the next reservation excludes; 0: none. */
-    private record Pause(int tries, long untilNs, boolean isBlocked, int avoided) {}
+    private record Pause(int tries, long untilNs, PolicyObstacle obstacle, int avoided) {}
 
-    private record Demand(ConversionPlan.Step step, ExtentKind target, int pool) {}
+    private record Demand(ConversionPlan.Lane lane, ExtentKind target, int pool) {}
 
-    private record Refused(int pool, boolean isPin) {}
+    /** Where a refused extent is counted. */
+    private record Refused(Int2IntCounterMap counters, int key) {}
 
-    private static final Pause NONE = new Pause(0, 0, false, 0);
+    private static final Pause NONE = new Pause(0, 0, PolicyObstacle.NONE, 0);
 
     /** By extent id or by {@link Demand}. */
     private final Map<Object, Pause> pauses = new HashMap<>();
@@ -42,6 +47,10 @@ final class ConversionRetries {
     private final Agenda<Long> refusalExpiries = new Agenda<>();
     private final Int2IntCounterMap sinksByPool = new Int2IntCounterMap(0);
     private final Int2IntCounterMap pinsByPool = new Int2IntCounterMap(0);
+    private final Int2IntCounterMap othersByObstacle = new Int2IntCounterMap(0);
+
+    /** The last destinations of each extent whose conversions keep failing. */
+    private final Map<Object, List<Integer>> failing = new HashMap<>();
 
     /** Whether a conversion may be tried now. One that a refusal holds up is counted as refused. */
     boolean admit(final long extent, final ConversionPlan plan, final long nowNs) {
@@ -63,22 +72,44 @@ final class ConversionRetries {
     }
 
     /** The failure does not say which destination is at fault, and there may be no other. So every second try avoids one, each in turn. */
-    void onFailed(final long extent, final List<Integer> destinations, final long nowNs) {
+    void onFailed(final long extent, final List<Integer> destinations, final boolean areSuspect, final long nowNs) {
         final int tries = failures(extent) + 1;
-        final int avoided =
-                tries % 2 == 0 && !destinations.isEmpty() ? destinations.get((tries / 2 - 1) % destinations.size()) : 0;
-        put(extent, new Pause(tries, nowNs + pauseNs(tries, LONGEST_PAUSE_NS), false, avoided));
+        final int avoided = tries % 2 == 0 && areSuspect ? destinations.get((tries / 2 - 1) % destinations.size()) : 0;
+        put(extent, new Pause(tries, nowNs + pauseNs(tries, LONGEST_PAUSE_NS), PolicyObstacle.NONE, avoided));
+        if (tries >= FAILURES_TO_REPORT && !destinations.isEmpty()) {
+            failing.put(extent, destinations);
+        }
+    }
+
+    /** The number of extents whose conversions keep failing, under their most common destination. */
+    Map<Integer, Long> failing() {
+        return failing.values().stream()
+                .flatMap(List::stream)
+                .collect(Collectors.groupingBy(chunk -> chunk, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .max(Map.Entry.comparingByValue())
+                .map(most -> Map.of(most.getKey(), (long) failing.size()))
+                .orElse(Map.of());
     }
 
     /** Returns true for the first refusal in a row. */
-    boolean onRefused(final long extent, final ConversionPlan plan, final boolean passes, final long nowNs) {
+    boolean onRefused(
+            final long extent,
+            final ConversionPlan plan,
+            final PolicyObstacle obstacle,
+            final boolean passes,
+            final long nowNs) {
         final Object demand = demand(extent, plan);
         final Pause last = pauses.getOrDefault(demand, NONE);
         // Requests that were sent together count once.
         final int tries = last.tries + (isRunning(last, nowNs) ? 0 : 1);
         final long longestNs = plan.isInPlace() ? LONGEST_PAUSE_IN_PLACE_NS : LONGEST_PAUSE_NS;
-        final Pause pause =
-                new Pause(tries, nowNs + pauseNs(tries, longestNs), !passes || tries >= PASSING_REFUSALS, 0);
+        final Pause pause = new Pause(
+                tries,
+                nowNs + pauseNs(tries, longestNs),
+                !passes || tries >= PASSING_REFUSALS ? obstacle : PolicyObstacle.NONE,
+                0);
         put(demand, pause);
         count(extent, plan, pause);
         return last.tries == 0;
@@ -92,8 +123,14 @@ final class ConversionRetries {
 
     /** The extent is converted, or needs no conversion any more. */
     void forget(final long extent) {
+        failing.remove(extent);
         remove(extent);
         uncount(extent);
+    }
+
+    /** Without the refused sinks and pins. */
+    int blockedBy(final PolicyObstacle obstacle) {
+        return othersByObstacle.get(obstacle.value());
     }
 
     int refusedSinks(final int pool) {
@@ -108,6 +145,7 @@ final class ConversionRetries {
         int work = 0;
         for (Object key; work < FORGOTTEN_PER_POLL && (key = pauseExpiries.next(nowNs)) != null; work++) {
             pauses.remove(key);
+            failing.remove(key);
         }
         for (Long extent; work < FORGOTTEN_PER_POLL && (extent = refusalExpiries.next(nowNs)) != null; work++) {
             uncount(extent);
@@ -115,7 +153,7 @@ final class ConversionRetries {
     }
 
     private static Object demand(final long extent, final ConversionPlan plan) {
-        return plan.isInPlace() ? (Object) extent : new Demand(plan.step(), plan.target(), plan.pool());
+        return plan.isInPlace() ? (Object) extent : new Demand(plan.lane(), plan.target(), plan.pool());
     }
 
     private static boolean isRunning(final Pause pause, final long nowNs) {
@@ -139,18 +177,30 @@ final class ConversionRetries {
 
     private void count(final long extent, final ConversionPlan plan, final Pause pause) {
         uncount(extent);
-        if (pause.isBlocked && (plan.pins() || plan.step() == ConversionPlan.Step.SINK)) {
-            refused.put(extent, new Refused(plan.pool(), plan.pins()));
+        final Refused counted = pause.obstacle == PolicyObstacle.NONE ? null : classify(plan, pause.obstacle);
+        if (counted != null) {
+            refused.put(extent, counted);
             refusalExpiries.add(extent, pause.untilNs + FORGOTTEN_NS);
-            (plan.pins() ? pinsByPool : sinksByPool).incrementAndGet(plan.pool());
+            counted.counters.incrementAndGet(counted.key);
         }
+    }
+
+    /** Null for an elevation that the policy does not require. */
+    private @Nullable Refused classify(final ConversionPlan plan, final PolicyObstacle obstacle) {
+        final boolean isSink = plan.step() == ConversionPlan.Step.SINK;
+        if (plan.pins() || (isSink && obstacle == PolicyObstacle.REFUSED)) {
+            return new Refused(isSink ? sinksByPool : pinsByPool, plan.pool());
+        }
+        return isSink || plan.cause() == ConversionPlan.Cause.POLICY
+                ? new Refused(othersByObstacle, obstacle.value())
+                : null;
     }
 
     private void uncount(final long extent) {
         final Refused was = refused.remove(extent);
         if (was != null) {
             refusalExpiries.remove(extent);
-            (was.isPin ? pinsByPool : sinksByPool).decrementAndGet(was.pool);
+            was.counters.decrementAndGet(was.key);
         }
     }
 }

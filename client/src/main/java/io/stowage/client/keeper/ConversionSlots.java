@@ -43,6 +43,10 @@ final class ConversionSlots {
         return null;
     }
 
+    boolean isElevating() {
+        return held.containsKey(new Slot(CommandKind.ELEVATE, 0));
+    }
+
     void release(final ExtentProtocol protocol, final Slot slot) {
         protocol.releaseSlot(slot.kind, slot.chunk);
         held.computeIfPresent(slot, (_, count) -> count == 1 ? null : count - 1);

@@ -3,23 +3,28 @@ package io.stowage.client.keeper;
 import io.stowage.client.ResultText;
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.AllocatedItem;
+import io.stowage.client.keeper.ConversionJob.State;
+import io.stowage.client.keeper.ConversionPlan.Cause;
+import io.stowage.client.keeper.ConversionPlan.Lane;
 import io.stowage.client.keeper.ConversionPlan.Step;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.ReserveRequest;
+import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.CommandKind;
+import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,44 +42,21 @@ final class Conversions {
     /** After so many failures the attached node is no longer asked for: its chunk may be what fails. */
     private static final int FAILURES_BEFORE_ELSEWHERE = 2;
 
+    private static final long NO_QUOTA_NS = TimeUnit.SECONDS.toNanos(10);
+
     /** Decides what is converted. */
     interface Planner {
         @Nullable
         ConversionPlan plan(Extent extent);
+
+        /** Whether a conversion may lower the spread, and need not wait for rebuilds. */
+        boolean isUrgent(ConversionPlan plan);
 
         /** The server grants what it had refused. */
         void onUnblocked(int pool);
 
         /** @param isSaved false if the extent has kept its kind. */
         void onEnded(long extent, ConversionPlan plan, boolean isSaved);
-    }
-
-    private enum State {
-        WAITING,
-        ASKED,
-        /** The reservation was refused, or its reply was lost. */
-        REFUSED,
-        RESERVED,
-        RUNNING
-    }
-
-    private static final class Job {
-        private final long extent;
-        private final ConversionPlan plan;
-        private State state = State.WAITING;
-        private ConversionSlots.@Nullable Slot slot;
-
-        /** Under which the ledger counts the destinations; 0: it does not. */
-        private long version;
-
-        private List<Integer> destinations = List.of();
-        private List<Long> incarnations = List.of();
-        private @Nullable Conversion conversion;
-
-        private Job(final long extent, final ConversionPlan plan) {
-            this.extent = extent;
-            this.plan = plan;
-        }
     }
 
     private final Parts parts;
@@ -84,10 +66,11 @@ final class Conversions {
     private final Planner planner;
     private final ConversionRetries retries;
     private final ConversionSlots slots;
+    private final ConversionSpread spread;
     private final ReserveRequest request = new ReserveRequest();
-    private final Map<Long, Job> jobs = new LinkedHashMap<>();
-    private final Map<Long, Job> asked = new HashMap<>();
-    private final int[] waiting = new int[Step.values().length];
+    private final Map<Long, ConversionJob> jobs = new LinkedHashMap<>();
+    private final Map<Long, ConversionJob> asked = new HashMap<>();
+    private final Map<Lane, Integer> waiting = new HashMap<>();
     private int active;
     private boolean hasNews;
     private long nowNs;
@@ -100,11 +83,22 @@ final class Conversions {
         books = parts.books();
         chunks = parts.chunks();
         slots = new ConversionSlots(chunks::mayOwnLeases);
+        spread = new ConversionSpread(chunks);
     }
 
-    /** Each step has a queue of its own, so that one without quota holds up no other. */
-    boolean hasRoom(final Step step) {
-        return waiting[step.ordinal()] < parts.settings().maxCopies;
+    void attach(final ExtentProtocol protocol) {
+        protocol.chunkListing().subscribe(spread);
+    }
+
+    boolean hasRoom(final Lane lane) {
+        return waiting.getOrDefault(lane, 0) < parts.settings().maxCopies;
+    }
+
+    private boolean mayConvert(final Extent extent, final ConversionPlan plan) {
+        return plan.isRepair()
+                ? !repairs.isCopying(extent.id())
+                        && chunks.readable(extent).size() >= extent.kind().needed()
+                : repairs.isIdle(extent);
     }
 
     /** Queues a conversion; false if it cannot be tried now. */
@@ -112,17 +106,17 @@ final class Conversions {
         if (jobs.containsKey(extent.id())) {
             return true;
         }
-        if (!repairs.isIdle(extent) || !retries.admit(extent.id(), plan, timeNs)) {
+        if (!mayConvert(extent, plan) || !retries.admit(extent.id(), plan, timeNs)) {
             return false;
         }
-        jobs.put(extent.id(), new Job(extent.id(), plan));
-        waiting[plan.step().ordinal()]++;
+        jobs.put(extent.id(), new ConversionJob(extent.id(), plan));
+        waiting.merge(plan.lane(), 1, Integer::sum);
         return true;
     }
 
     /** Cancels a running conversion whose result would be discarded. */
     void review(final long id, final @Nullable Extent extent) {
-        final Job job = jobs.get(id);
+        final ConversionJob job = jobs.get(id);
         if (job != null && job.conversion != null && !mayBeSaved(job.plan, extent)) {
             job.conversion.cancel();
         }
@@ -130,7 +124,7 @@ final class Conversions {
 
     /** The quota slots are lost. */
     void cancelAll() {
-        for (final Job job : jobs.values()) {
+        for (final ConversionJob job : jobs.values()) {
             if (job.conversion != null && job.slot != null) {
                 job.conversion.cancel();
             }
@@ -155,39 +149,60 @@ final class Conversions {
         nowNs = timeNs;
         hasNews = false;
         int work = 0;
-        for (final Job job : List.copyOf(jobs.values())) {
-            final boolean hasMoved = switch (job.state) {
-                case WAITING -> start(protocol, job);
-                case REFUSED -> end(protocol, job, false);
-                case RESERVED -> begin(protocol, job);
-                case ASKED, RUNNING -> false;
-            };
-            work += hasMoved ? 1 : 0;
+        boolean isRebuilding = repairs.isRebuilding();
+        for (final ConversionJob job : jobs.values().stream()
+                .sorted(Comparator.comparing(each -> each.plan.cause()))
+                .toList()) {
+            // The application may end a job from within a call of an earlier one.
+            work += jobs.containsKey(job.extent) && step(protocol, job, isRebuilding) ? 1 : 0;
+            isRebuilding |= job.plan.cause() == Cause.REBUILD
+                    && job.state == State.RUNNING
+                    && retries.failures(job.extent) == 0;
         }
         slots.report(protocol);
         return work;
     }
 
-    /** The extent, if the job's plan still holds and no repair is pending. */
-    private @Nullable Extent stillWanted(final Job job) {
-        final Extent extent = books.extent(job.extent);
-        return extent != null && repairs.isIdle(extent) && job.plan.equals(planner.plan(extent)) ? extent : null;
+    private boolean step(final ExtentProtocol protocol, final ConversionJob job, final boolean isRebuilding) {
+        try {
+            return switch (job.state) {
+                case WAITING -> start(protocol, job, isRebuilding);
+                case ASKED -> false;
+                case REFUSED -> end(protocol, job, false);
+                case RESERVED -> begin(protocol, job);
+                case RUNNING -> job.cancelIfObsolete(protocol, chunks);
+            };
+        } catch (final TableUnavailableException _) {
+            return retryLater(protocol, job);
+        }
     }
 
-    private boolean start(final ExtentProtocol protocol, final Job job) {
+    private boolean retryLater(final ExtentProtocol protocol, final ConversionJob job) {
+        retries.onFailed(job.extent, job.destinations, false, nowNs);
+        return end(protocol, job, false);
+    }
+
+    /** The extent, if the job's plan still holds and no repair goes first. */
+    private @Nullable Extent stillWanted(final ConversionJob job) {
+        final Extent extent = books.extent(job.extent);
+        return extent != null && mayConvert(extent, job.plan) && job.plan.equals(planner.plan(extent)) ? extent : null;
+    }
+
+    private boolean start(final ExtentProtocol protocol, final ConversionJob job, final boolean isRebuilding) {
         final ConversionPlan plan = job.plan;
         final Extent extent = stillWanted(job);
         if (extent == null || !retries.admit(job.extent, plan, nowNs)) {
             return end(protocol, job, false);
         }
-        if (active >= parts.settings().maxCopies) {
+        final boolean yields = isRebuilding && !plan.isInPlace() && !planner.isUrgent(plan);
+        if (yields || active >= parts.settings().maxCopies) {
             return false;
         }
         final CommandKind quota = plan.step().quota;
         if (quota != null) {
-            job.slot = slots.tryAcquire(protocol, quota, plan.chunks());
+            job.slot = slots.tryAcquire(protocol, quota, chunks.readable(extent));
             if (job.slot == null) {
-                return false;
+                return awaitSlot(protocol, job);
             }
         }
         final Purpose purpose = plan.step().purpose;
@@ -199,14 +214,30 @@ final class Conversions {
             return false;
         }
         job.state = purpose == null ? State.RESERVED : State.ASKED;
-        waiting[plan.step().ordinal()]--;
+        waiting.merge(plan.lane(), -1, Integer::sum);
         active++;
         return true;
     }
 
-    private boolean ask(final ExtentProtocol protocol, final Job job, final Extent extent, final Purpose purpose) {
+    /** A full PERFORMANCE tier gets no quota, so nothing is requested or refused. For an extent that must be there, that counts as a refusal. */
+    private boolean awaitSlot(final ExtentProtocol protocol, final ConversionJob job) {
+        if (job.plan.cause() != Cause.POLICY || job.plan.step() != Step.ELEVATE || slots.isElevating()) {
+            job.noQuotaSinceNs = null;
+            return false;
+        }
+        job.noQuotaSinceNs = Objects.requireNonNullElse(job.noQuotaSinceNs, nowNs);
+        if (nowNs - job.noQuotaSinceNs < NO_QUOTA_NS) {
+            return false;
+        }
+        pause(job, PolicyObstacle.REFUSED, false);
+        return end(protocol, job, false);
+    }
+
+    private boolean ask(
+            final ExtentProtocol protocol, final ConversionJob job, final Extent extent, final Purpose purpose) {
         final ConversionPlan plan = job.plan;
         final ExtentPolicy policy = parts.policy(extent);
+        job.preferredZone = policy.preferredZone();
         Allocations.describe(request, plan.target(), purpose).pool(plan.pool()).preferZone(policy.preferredZone());
         if (plan.isInPlace()) {
             plan.chunks().forEach(request::existing);
@@ -229,10 +260,21 @@ final class Conversions {
     /** Accepted at once: a deferred reply would keep its space version open for the whole conversion. */
     ReserveAction onReserved(
             final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
-        final Job job = answered(correlationId);
+        final ConversionJob job = answered(correlationId);
         final AllocatedItem item = AllocatedItem.listOf(reply).getFirst();
         if (item.result() != ResultCode.OK) {
             refuse(job, item.result(), item.reason(), item.waitingHelps());
+            return ReserveAction.ABANDON;
+        }
+
+        job.destinations = item.locations().getFirst();
+        if (!job.destinations.stream().allMatch(chunks::require)) {
+            return ReserveAction.ABANDON;
+        }
+        if (!job.plan.isInPlace()
+                && !planner.isUrgent(job.plan)
+                && spread.isLowered(job.plan, job.destinations, job.preferredZone)) {
+            pause(job, PolicyObstacle.SPREAD, true);
             return ReserveAction.ABANDON;
         }
         if (retries.onGranted(job.extent, job.plan)) {
@@ -240,7 +282,6 @@ final class Conversions {
         }
         job.state = State.RESERVED;
         job.version = version;
-        job.destinations = item.locations().getFirst();
         return ReserveAction.ACCEPT;
     }
 
@@ -254,20 +295,18 @@ final class Conversions {
         parts.reports().want();
     }
 
-    private Job answered(final long correlationId) {
-        final Job job = Objects.requireNonNull(asked.remove(correlationId));
+    private ConversionJob answered(final long correlationId) {
+        final ConversionJob job = Objects.requireNonNull(asked.remove(correlationId));
         job.state = State.REFUSED;
         hasNews = true;
         return job;
     }
 
-    private void refuse(final Job job, final ResultCode result, final Reason reason, final boolean passes) {
+    private void refuse(final ConversionJob job, final ResultCode result, final Reason reason, final boolean passes) {
         if (passes) {
             parts.reports().want();
         }
-        if (!job.plan.isInPlace() && retries.avoided(job.extent) != 0) {
-            retries.onFailed(job.extent, List.of(), nowNs);
-        } else if (retries.onRefused(job.extent, job.plan, passes, nowNs) && !passes && result != ResultCode.NO_SPACE) {
+        if (pause(job, PolicyObstacle.REFUSED, passes) && !passes && result != ResultCode.NO_SPACE) {
             parts.calls()
                     .tell(new StowageException(
                             "cannot convert extent " + job.extent + " to " + job.plan.target() + ": "
@@ -277,7 +316,16 @@ final class Conversions {
         }
     }
 
-    private boolean begin(final ExtentProtocol protocol, final Job job) {
+    /** Returns true for the first refusal in a row. One that may be due to an avoided chunk does not pause other extents. */
+    private boolean pause(final ConversionJob job, final PolicyObstacle obstacle, final boolean passes) {
+        if (!job.plan.isInPlace() && retries.avoided(job.extent) != 0) {
+            retries.onFailed(job.extent, List.of(), false, nowNs);
+            return false;
+        }
+        return retries.onRefused(job.extent, job.plan, obstacle, passes, nowNs);
+    }
+
+    private boolean begin(final ExtentProtocol protocol, final ConversionJob job) {
         final Extent extent = stillWanted(job);
         if (extent == null || !job.destinations.stream().allMatch(chunks::require)) {
             return end(protocol, job, false);
@@ -286,51 +334,37 @@ final class Conversions {
             // A deletion that overtook the conversion would take a new segment.
             return false;
         }
-        if (!job.plan.isInPlace() && !saveGeneration(extent)) {
-            retries.onFailed(job.extent, List.of(), nowNs);
-            return end(protocol, job, false);
+        if (!job.plan.isInPlace()) {
+            // The generation may be in memory only. After a crash, segments that are newer than the table would stay.
+            books.table().saveAgain(extent);
         }
+        final List<Integer> sources = job.sources(chunks.readable(extent), retries.failures(job.extent));
         final Conversion conversion =
-                new Conversion(extent, job.plan.target(), lookUp(sources(job)), lookUp(job.destinations));
+                new Conversion(extent, job.plan.target(), lookUp(sources), lookUp(job.destinations));
         job.state = State.RUNNING;
         job.conversion = conversion;
-        job.incarnations = incarnations(job);
+        job.incarnations = job.currentIncarnations(chunks);
         parts.copying().add(job.extent);
         repairs.review(job.extent, nowNs);
         parts.calls()
                 .start(
+                        ApplicationCall.CONVERT,
+                        job.extent,
                         "convert extent " + job.extent + " on chunks " + job.destinations,
                         () -> parts.disks().convert(conversion),
-                        generation -> store(protocol, job, generation),
+                        generation -> {
+                            try {
+                                store(protocol, job, generation);
+                            } catch (final TableUnavailableException _) {
+                                retryLater(protocol, job);
+                            }
+                        },
                         () -> fail(protocol, job));
         return true;
     }
 
-    /** The application may have raised it in memory only. After a crash, new segments that are newer than the table would never be deleted. */
-    private boolean saveGeneration(final Extent extent) {
-        try {
-            books.table().save(extent);
-            return true;
-        } catch (final IOException notSaved) {
-            parts.calls().tell("save extent " + extent.id(), notSaved);
-            return false;
-        }
-    }
-
-    /** The chunk with the slot comes first. It may be unreadable, so after each failure the next one does. */
-    private List<Integer> sources(final Job job) {
-        final List<Integer> ids = new ArrayList<>(job.plan.chunks());
-        final int owner = job.slot == null ? 0 : Math.max(0, ids.indexOf(job.slot.chunk()));
-        Collections.rotate(ids, -owner - retries.failures(job.extent));
-        return ids;
-    }
-
     private List<Chunk> lookUp(final List<Integer> ids) {
         return ids.stream().map(id -> Objects.requireNonNull(chunks.get(id))).toList();
-    }
-
-    private List<Long> incarnations(final Job job) {
-        return job.destinations.stream().map(chunks::incarnation).toList();
     }
 
     /** The mode and the idle time no longer matter, but the policy must still allow the new tier. */
@@ -341,16 +375,15 @@ final class Conversions {
                         || parts.policy(extent).kindIn(plan.target().tier()) != null);
     }
 
-    private void store(final ExtentProtocol protocol, final Job job, final long generation) {
+    private void store(final ExtentProtocol protocol, final ConversionJob job, final long generation) {
         final ConversionPlan plan = job.plan;
         final Extent extent = books.extent(job.extent);
         if (extent == null || !mayBeSaved(plan, extent)) {
             end(protocol, job, false);
             return;
         }
-        if (!plan.isInPlace() && (generation < extent.generation() || !areDestinationsSound(protocol, job))) {
-            retries.onFailed(job.extent, List.of(), nowNs);
-            end(protocol, job, false);
+        if (!plan.isInPlace() && (generation < extent.generation() || !job.areDestinationsSound(protocol, chunks))) {
+            retryLater(protocol, job);
             return;
         }
         final Extent converted = new Extent(
@@ -360,13 +393,19 @@ final class Conversions {
                 job.destinations.stream().map(id -> new Segment(id, false)).toList());
         final boolean isReported = books.isReported(job.extent);
         try {
-            books.convert(protocol, extent, converted, job.version);
+            books.convert(protocol, extent, converted, job.version, isStored -> {
+                if (isStored) {
+                    onStored(protocol, job, isReported);
+                } else {
+                    retryLater(protocol, job);
+                }
+            });
         } catch (final IOException notSaved) {
-            retries.onFailed(job.extent, List.of(), nowNs);
-            end(protocol, job, false);
             parts.calls().tell("save extent " + job.extent, notSaved);
-            return;
         }
+    }
+
+    private void onStored(final ExtentProtocol protocol, final ConversionJob job, final boolean isReported) {
         if (!isReported) {
             // No delta can release the old space, and a full tier cannot wait for the regular report.
             parts.reports().want();
@@ -374,25 +413,17 @@ final class Conversions {
         end(protocol, job, true);
     }
 
-    /**
-     * The comparison that follows a restart has not looked for the new segments. A node in maintenance may have been cleared to stop on the strength of the old ones.
-     */
-    private boolean areDestinationsSound(final ExtentProtocol protocol, final Job job) {
-        return incarnations(job).equals(job.incarnations)
-                && job.destinations.stream().allMatch(id -> chunks.isAlive(id) && !protocol.isInMaintenance(id));
-    }
-
-    private void fail(final ExtentProtocol protocol, final Job job) {
-        retries.onFailed(job.extent, job.destinations, nowNs);
+    private void fail(final ExtentProtocol protocol, final ConversionJob job) {
+        retries.onFailed(job.extent, job.destinations, true, nowNs);
         end(protocol, job, false);
         job.plan.chunks().forEach(repairs::doubt);
     }
 
-    private boolean end(final ExtentProtocol protocol, final Job job, final boolean isSaved) {
+    private boolean end(final ExtentProtocol protocol, final ConversionJob job, final boolean isSaved) {
         final ConversionPlan plan = job.plan;
         jobs.remove(job.extent);
         if (job.state == State.WAITING) {
-            waiting[plan.step().ordinal()]--;
+            waiting.merge(plan.lane(), -1, Integer::sum);
         } else {
             active--;
             hasNews = true;
@@ -417,7 +448,7 @@ final class Conversions {
         return true;
     }
 
-    private void releaseSlot(final ExtentProtocol protocol, final Job job) {
+    private void releaseSlot(final ExtentProtocol protocol, final ConversionJob job) {
         if (job.slot != null) {
             slots.release(protocol, job.slot);
             job.slot = null;

@@ -44,7 +44,8 @@ public final class Copy {
     }
 
     /**
-     * {@return whether the copy has lost its slots because the server was unreachable for too long; a long-running copy
+     * {@return whether the extent was deleted, a source or the destination is lost, a repair waits for this move, or the
+     * server was unreachable for too long; a long-running copy
      * should then stop and fail}
      */
     public boolean isCancelled() {

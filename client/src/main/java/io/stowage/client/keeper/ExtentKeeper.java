@@ -182,7 +182,8 @@ public final class ExtentKeeper implements AutoCloseable {
      * {@link ExtentTable#wasDeleted} returns true for it.
      *
      * @param id the extent id; an unknown id is not an error.
-     * @throws IOException if the table fails; nothing has changed.
+     * @throws IOException if the table fails; call it again. After an unchecked exception of the table, the change may
+     *     have taken effect.
      */
     public void delete(final long id) throws IOException {
         keeper.delete(client.protocol(), id, clock.nanoTime());
@@ -196,7 +197,8 @@ public final class ExtentKeeper implements AutoCloseable {
      * @param id the extent id.
      * @param chunk the id of the segment's chunk.
      * @return false if the extent cannot spare the segment: it stays current, and the write has failed.
-     * @throws IOException if the table fails; nothing has changed.
+     * @throws IOException if the table fails; call it again. After an unchecked exception of the table, the change may
+     *     have taken effect.
      */
     public boolean markStale(final long id, final int chunk) throws IOException {
         return keeper.markStale(id, chunk, clock.nanoTime());
@@ -206,7 +208,8 @@ public final class ExtentKeeper implements AutoCloseable {
      * Returns whether an extent is being copied or converted, in which case writes to the extent must wait.
      *
      * @param id the extent id.
-     * @return true from the call of {@link Disks#copy} or {@link TieredDisks#convert} until its result is saved in the table or discarded.
+     * @return true from the call of {@link Disks#copy} or {@link TieredDisks#convert} until its result is saved in the table or discarded,
+     *     and while the outcome of a save that threw an unchecked exception is not known.
      */
     public boolean isCopying(final long id) {
         return keeper.isCopying(id);

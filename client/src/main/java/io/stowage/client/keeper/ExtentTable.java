@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only the keeper adds and removes extents and changes their segments; the application updates their generations.
  * The keeper calls the table only from within its own methods.
+ *
+ * <p>Any method may throw an unchecked exception, which the keeper reports and retries. A {@link #save} or
+ * {@link #remove} that does so may have taken effect: the keeper reads the extent back and saves what it finds.
  */
 public interface ExtentTable {
     /** {@return all extents; called at startup} */

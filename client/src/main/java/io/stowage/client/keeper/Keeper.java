@@ -2,12 +2,12 @@ package io.stowage.client.keeper;
 
 import io.stowage.client.ResultText;
 import io.stowage.client.StowageException;
-import io.stowage.client.space.DiskFinding;
 import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.Reposition;
 import io.stowage.client.space.ReserveAction;
+import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.LeaseOwnerReplyDecoder;
@@ -16,18 +16,15 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import java.io.IOException;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of an {@link ExtentKeeper}, tied together, without a session or a clock: it hears what the protocol hears, and is polled after it. */
 final class Keeper implements ExtentListener {
     private static final int CHUNKS_PER_POLL = 16;
-    private static final long FINDINGS_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Parts parts;
     private final Books books;
@@ -44,11 +41,11 @@ final class Keeper implements ExtentListener {
     private final PolicyScan policies;
     private final LeaseOwners leaseOwners;
     private final ExtentReviews reviews;
+    private final Findings findings;
 
     /** False until the first listing has been passed on. The review of all extents covers that one. */
     private boolean hasFollowed;
 
-    private long findingsAtNs;
     private long polledAtNs;
 
     Keeper(final ExtentTable table, final Disks disks, final KeeperSettings settings, final ErrorHandler errors) {
@@ -67,7 +64,10 @@ final class Keeper implements ExtentListener {
         attachments = new Attachments(parts);
         policies = new PolicyScan(parts, tiering, attachments);
         leaseOwners = new LeaseOwners(chunks, calls, settings.leaseHintListener);
+        findings = new Findings(parts, comparisons, repairs, tiering);
         books.listen(policies::review);
+        books.table().listen(this::onResolved);
+        repairs.listen(policies::review);
     }
 
     ExtentLedger ledger() {
@@ -77,6 +77,8 @@ final class Keeper implements ExtentListener {
     /** Binds it to its protocol, before the first poll. */
     void attach(final ExtentProtocol protocol) {
         chunks.follow(protocol.chunkListing());
+        books.attach(protocol);
+        tiering.attach(protocol);
         protocol.reportSpread(books.index(), chunk -> comparisons.isCompared(chunk) && !chunks.isChanged(chunk));
         repairs.pickMoves(protocol);
         protocol.takeMoves(parts.settings().balances);
@@ -85,7 +87,14 @@ final class Keeper implements ExtentListener {
 
     int poll(final ExtentProtocol protocol, final long nowNs) {
         polledAtNs = nowNs;
-        int work = calls.poll()
+        final int work = pollParts(protocol, nowNs);
+        calls.reportErrors();
+        return work;
+    }
+
+    private int pollParts(final ExtentProtocol protocol, final long nowNs) {
+        int work = calls.poll(nowNs)
+                + books.table().poll(nowNs)
                 + prefetcher.poll(protocol, nowNs)
                 + allocations.poll(protocol, nowNs)
                 + leaseOwners.poll(nowNs);
@@ -99,14 +108,7 @@ final class Keeper implements ExtentListener {
                 + tiering.poll(protocol, nowNs)
                 + comparisons.poll(nowNs)
                 + leftovers.poll(protocol, comparisons::isCompared, repairs::isCopying, nowNs);
-        if (Math.abs(nowNs - findingsAtNs) >= FINDINGS_NS) {
-            findingsAtNs = nowNs;
-            protocol.diskFindings(
-                    finding(books.stale()),
-                    finding(comparisons.lost()),
-                    finding(comparisons.unknown()),
-                    finding(repairs.failing()));
-        }
+        findings.poll(protocol, nowNs);
         return work;
     }
 
@@ -116,27 +118,24 @@ final class Keeper implements ExtentListener {
             comparisons.onChanged(id, nowNs);
             if (hasFollowed) {
                 reviews.onChanged(id);
+                repairs.onChunkChanged(id);
             }
             final Chunk chunk = chunks.get(id);
             if (chunk != null) {
-                parts.settings().chunkListener.accept(chunk);
+                calls.deliver(
+                        ApplicationCall.CHUNK_LISTENER,
+                        id,
+                        () -> parts.settings().chunkListener.accept(chunk));
             }
         }
         hasFollowed = true;
         return work + reviews.poll(nowNs);
     }
 
-    private static DiskFinding finding(final Map<Integer, Long> byChunk) {
-        return byChunk.isEmpty()
-                ? DiskFinding.NONE
-                : new DiskFinding(
-                        sum(byChunk),
-                        Collections.max(byChunk.entrySet(), Map.Entry.comparingByValue())
-                                .getKey());
-    }
-
-    private static long sum(final Map<Integer, Long> byChunk) {
-        return byChunk.values().stream().mapToLong(Long::longValue).sum();
+    /** Repairs and comparisons have skipped the extent while it was in doubt. */
+    private void onResolved(final Extent extent) {
+        repairs.review(extent.id(), polledAtNs);
+        extent.currentChunks().forEach(this::onDoubt);
     }
 
     // What the application asks for
@@ -165,25 +164,32 @@ final class Keeper implements ExtentListener {
     }
 
     CompletableFuture<List<Chunk>> leaseOwners(final ExtentProtocol protocol, final long id, final long nowNs) {
-        final Extent extent = books.extent(id);
-        return extent == null
-                ? CompletableFuture.completedFuture(List.of())
-                : leaseOwners.find(protocol, extent, parts.policy(extent).attachedNode(), nowNs);
+        try {
+            final Extent extent = books.extent(id);
+            return extent == null
+                    ? CompletableFuture.completedFuture(List.of())
+                    : leaseOwners.find(
+                            protocol, extent, parts.policyOrNone(extent).attachedNode(), nowNs);
+        } catch (final TableUnavailableException unavailable) {
+            return CompletableFuture.failedFuture(Objects.requireNonNull(unavailable.getCause()));
+        }
     }
 
     void delete(final ExtentProtocol protocol, final long id, final long nowNs) throws IOException {
         allocations.cancel(id);
-        final Extent extent = books.extent(id);
+        final Extent extent = books.table().extentToChange(id);
         if (extent != null) {
-            books.remove(protocol, extent);
-            repairs.review(id, nowNs);
-            extent.segments()
-                    .forEach(each -> leftovers.add(parts.disks().segment(id, extent.kind(), each.chunk(), 0), nowNs));
+            books.remove(protocol, extent, () -> {
+                repairs.review(id, nowNs);
+                extent.segments()
+                        .forEach(each ->
+                                leftovers.add(parts.disks().segment(id, extent.kind(), each.chunk(), 0), nowNs));
+            });
         }
     }
 
     boolean markStale(final long id, final int chunk, final long nowNs) throws IOException {
-        final Extent extent = books.extent(id);
+        final Extent extent = books.table().extentToChange(id);
         if (extent == null || !extent.isCurrentOn(chunk)) {
             return true;
         }
@@ -219,12 +225,7 @@ final class Keeper implements ExtentListener {
     }
 
     KeeperStatus status() {
-        return new KeeperStatus(
-                repairs.count(),
-                sum(books.stale()),
-                leftovers.count(),
-                sum(comparisons.lost()),
-                sum(comparisons.unknown()));
+        return findings.status();
     }
 
     /** Whether there was a stock, which the next report releases. */
@@ -355,7 +356,10 @@ final class Keeper implements ExtentListener {
 
     @Override
     public void onChunkCapabilities(final long enabled) {
-        parts.settings().chunkCapabilityListener.accept(enabled);
+        calls.defer(() -> calls.deliver(
+                ApplicationCall.CAPABILITY_LISTENER,
+                0,
+                () -> parts.settings().chunkCapabilityListener.accept(enabled)));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.stowage.client.keeper;
 
 import io.stowage.client.StowageException;
 import io.stowage.client.space.ExtentProtocol;
+import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.LeaseOwnerReplyDecoder;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +23,8 @@ final class LeaseOwners {
     LeaseOwners(final ChunkMap chunks, final Calls calls, final LeaseHintListener listener) {
         this.chunks = chunks;
         this.calls = calls;
-        chunks.hintLeases((chunk, mayOwn) -> calls.defer(() -> listener.onLeaseHint(chunk, mayOwn)));
+        chunks.hintLeases((chunk, mayOwn) -> calls.defer(
+                () -> calls.deliver(ApplicationCall.LEASE_LISTENER, chunk, () -> listener.onLeaseHint(chunk, mayOwn))));
     }
 
     /** Of equals the server ranks the first one first, so the segment on the attached node is named first. */

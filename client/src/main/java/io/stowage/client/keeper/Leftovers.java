@@ -1,6 +1,7 @@
 package io.stowage.client.keeper;
 
 import io.stowage.client.space.ExtentProtocol;
+import io.stowage.codecs.ApplicationCall;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -61,18 +62,13 @@ final class Leftovers {
     void onMoved(final DiskSegment source, final Extent extent) {
         final Set<Integer> lost = extent.segments().stream()
                 .map(Segment::chunk)
-                .filter(id -> id != source.chunk() && isLost(id))
+                .filter(id -> id != source.chunk() && chunks.isLost(id))
                 .collect(Collectors.toSet());
         if (lost.isEmpty()) {
             lostBefore.remove(source);
         } else {
             lostBefore.put(source, lost);
         }
-    }
-
-    private boolean isLost(final int id) {
-        final Chunk chunk = chunks.get(id);
-        return chunk == null || chunk.isLost();
     }
 
     void isReported(final boolean isTaken) {
@@ -102,28 +98,41 @@ final class Leftovers {
         for (DiskSegment segment;
                 work < LOOKS_PER_POLL && deleting.size() < AT_ONCE && (segment = waiting.next(nowNs)) != null;
                 work++) {
-            final Chunk chunk = chunks.get(segment.chunk());
-            final Extent extent = books.extent(segment.extent());
-            if (chunk == null || !chunk.isAlive() || segment.belongsTo(extent) || !isExplained(segment, chunk.id())) {
-                // If it is a leftover after all, the next comparison finds it.
-                lostBefore.remove(segment);
-                continue;
-            }
-            if (!isReported && !protocol.isReporting()) {
-                protocol.reportSpace();
-            }
-            if (!isReported
-                    || isCopying.test(segment.extent())
-                    || (extent != null && !isWhole(extent, isCompared, lostBefore.getOrDefault(segment, Set.of())))) {
+            try {
+                review(protocol, segment, isCompared, isCopying, nowNs);
+            } catch (final TableUnavailableException _) {
                 waiting.add(segment, nowNs + AGAIN_NS);
-            } else if (deleting.add(segment.extent())) {
-                lostBefore.remove(segment);
-                delete(chunk, segment, nowNs);
-            } else {
-                waiting.add(segment, nowNs + AGAIN_NS / 10);
             }
         }
         return work;
+    }
+
+    private void review(
+            final ExtentProtocol protocol,
+            final DiskSegment segment,
+            final IntPredicate isCompared,
+            final LongPredicate isCopying,
+            final long nowNs) {
+        final Chunk chunk = chunks.get(segment.chunk());
+        final Extent extent = books.extent(segment.extent());
+        if (chunk == null || !chunk.isAlive() || segment.belongsTo(extent) || !isExplained(segment, chunk.id())) {
+            // If it is a leftover after all, the next comparison finds it.
+            lostBefore.remove(segment);
+            return;
+        }
+        if (!isReported && !protocol.isReporting()) {
+            protocol.reportSpace();
+        }
+        if (!isReported
+                || isCopying.test(segment.extent())
+                || (extent != null && !isWhole(extent, isCompared, lostBefore.getOrDefault(segment, Set.of())))) {
+            waiting.add(segment, nowNs + AGAIN_NS);
+        } else if (deleting.add(segment.extent())) {
+            lostBefore.remove(segment);
+            delete(chunk, segment, nowNs);
+        } else {
+            waiting.add(segment, nowNs + AGAIN_NS / 10);
+        }
     }
 
     private boolean isWhole(final Extent extent, final IntPredicate isCompared, final Set<Integer> excused) {
@@ -134,6 +143,8 @@ final class Leftovers {
 
     private void delete(final Chunk chunk, final DiskSegment segment, final long nowNs) {
         calls.start(
+                ApplicationCall.DELETE,
+                chunk.id(),
                 "delete the segment of extent " + segment.extent() + " on chunk " + chunk.id(),
                 () -> disks.delete(chunk, segment).thenApply(_ -> segment),
                 _ -> deleting.remove(segment.extent()),

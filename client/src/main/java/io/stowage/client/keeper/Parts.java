@@ -21,10 +21,11 @@ record Parts(
 
     static Parts of(
             final ExtentTable table, final Disks daemons, final KeeperSettings settings, final ErrorHandler errors) {
-        final Books books = new Books(table);
+        final Calls calls = new Calls(errors);
+        final Books books = new Books(table.extents(), new TableAccess(table, calls));
         final ChunkMap chunks = new ChunkMap();
         final DiskAccess disks = new DiskAccess(daemons);
-        final Calls calls = new Calls(errors);
+
         return new Parts(
                 settings,
                 books,
@@ -39,5 +40,10 @@ record Parts(
     /** An extent's policy, as it can be sent to the server. */
     ExtentPolicy policy(final Extent extent) {
         return chunks.withKnownLocations(books.table().policy(extent));
+    }
+
+    /** The same, or none if it cannot be read: a preference must not hold up a repair. */
+    ExtentPolicy policyOrNone(final Extent extent) {
+        return chunks.withKnownLocations(books.table().policyOrNone(extent));
     }
 }

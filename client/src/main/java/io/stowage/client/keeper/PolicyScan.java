@@ -17,6 +17,7 @@ final class PolicyScan {
 
     private final SequencedSet<Long> changed = new LinkedHashSet<>();
     private final LongArrayList slice = new LongArrayList();
+    private final Agenda<Long> retries = new Agenda<>();
     private int cursor;
     private boolean isFirst = true;
     private long begunAtNs;
@@ -25,18 +26,7 @@ final class PolicyScan {
         this.parts = parts;
         this.tiering = tiering;
         this.attachments = attachments;
-        hasPolicies = overridesPolicy(parts.books().table());
-    }
-
-    private static boolean overridesPolicy(final ExtentTable table) {
-        try {
-            return !table.getClass()
-                    .getMethod("policy", Extent.class)
-                    .getDeclaringClass()
-                    .equals(ExtentTable.class);
-        } catch (final NoSuchMethodException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        hasPolicies = parts.books().table().overridesPolicy();
     }
 
     boolean hasPolicies() {
@@ -53,6 +43,9 @@ final class PolicyScan {
         int work = 0;
         for (; work < REVIEWS_PER_POLL && !changed.isEmpty(); work++) {
             read(changed.removeFirst(), nowNs);
+        }
+        for (Long id; work < REVIEWS_PER_POLL && (id = retries.next(nowNs)) != null; work++) {
+            read(id, nowNs);
         }
         if (slice.isEmpty() && hasPolicies && (cursor != 0 || begin(nowNs))) {
             cursor = parts.books().index().slice(cursor, REVIEWS_PER_POLL, slice);
@@ -73,9 +66,13 @@ final class PolicyScan {
     }
 
     private void read(final long id, final long nowNs) {
-        final Extent extent = parts.books().extent(id);
-        final ExtentPolicy policy = extent == null ? ExtentPolicy.NONE : parts.policy(extent);
-        attachments.review(id, extent, policy, nowNs);
-        tiering.review(id, extent, policy, nowNs);
+        try {
+            final Extent extent = parts.books().extent(id);
+            final ExtentPolicy policy = extent == null ? ExtentPolicy.NONE : parts.policy(extent);
+            attachments.review(id, extent, policy, nowNs);
+            tiering.review(id, extent, policy, nowNs);
+        } catch (final TableUnavailableException _) {
+            retries.add(id, nowNs + TableUnavailableException.RETRY_NS);
+        }
     }
 }

@@ -4,11 +4,10 @@ import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.MovableSegments;
 import io.stowage.client.space.MovePicker;
 import io.stowage.client.space.Reposition;
+import io.stowage.codecs.ApplicationCall;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -17,6 +16,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -38,48 +38,9 @@ import org.jspecify.annotations.Nullable;
 final class Repairs implements MovableSegments {
     private static final int REVIEWS_PER_POLL = 256;
     private static final long SOON_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(8);
-
-    /** The pauses of so many failures outlast a daemon's restart, and the time after which a dead one counts as silent. */
-    private static final int FAILURES_BEFORE_ELSEWHERE = 8;
-
-    private static final int FAILURES_TO_TELL = 5;
 
     /** Then it is tried again: there may be no other chunk. */
     private static final long AVOIDED_NS = TimeUnit.SECONDS.toNanos(20);
-
-    /** An extent that is under repair. */
-    private static final class Job {
-        private final long extent;
-        private @Nullable RepairPlan plan;
-        private @Nullable Reposition reposition;
-        private @Nullable Copy copy;
-
-        /** Of a picked move, the policy that it was asked for with. */
-        private ExtentPolicy policy = ExtentPolicy.NONE;
-
-        private long destinationIncarnation;
-        private boolean isPaused;
-        private int failures;
-        private long failedAtNs;
-        private int avoided;
-
-        /** Moves off leaving chunks that were queued because this job has no destination. */
-        private final List<Reposition> beside = new ArrayList<>();
-
-        /** Of such a move, the job that it overtakes. */
-        private @Nullable Job overtaken;
-
-        /** A move has overtaken this job, so balance need not wait for it. */
-        private boolean isOvertaken;
-
-        private int failuresBeside;
-
-        private Job(final long extent) {
-            this.extent = extent;
-        }
-    }
 
     private final Parts parts;
     private final Books books;
@@ -91,15 +52,16 @@ final class Repairs implements MovableSegments {
     private final IntConsumer doubts;
 
     private final Agenda<Long> reviews = new Agenda<>();
-    private final Map<Long, Job> jobs = new HashMap<>();
+    private final Map<Long, RepairJob> jobs = new HashMap<>();
     private final Queue<Reposition> granted = new ArrayDeque<>();
     private final Queue<Reposition> refused = new ArrayDeque<>();
 
     /** The last destination of each extent whose copies fail again and again. */
     private final Map<Long, Integer> failing = new HashMap<>();
 
-    /** By the numbers of their repositions. */
-    private final Map<Long, Copy> copying = new HashMap<>();
+    private final RunningCopies running = new RunningCopies();
+    private final Agenda<Long> blocked = new Agenda<>();
+    private LongConsumer blockedListener = _ -> {};
 
     private @Nullable MovePicker picker;
     private long nowNs;
@@ -118,7 +80,31 @@ final class Repairs implements MovableSegments {
         return !jobs.containsKey(extent.id()) && !isCopying(extent.id()) && RepairPlan.isWhole(extent, chunks);
     }
 
-    private @Nullable RepairPlan planRepair(final Extent extent, final Job job) {
+    /** Sets who gets the id of each extent whose repair is {@link #blockedPlan blocked}. */
+    void listen(final LongConsumer listener) {
+        blockedListener = listener;
+    }
+
+    /** The repair that an extent needs, if its tier has no destination for it. */
+    @Nullable
+    RepairPlan blockedPlan(final Extent extent) {
+        final RepairJob job = jobs.get(extent.id());
+        return job != null && job.isBlocked(nowNs) && Objects.equals(planRepair(extent, job), job.plan)
+                ? job.plan
+                : null;
+    }
+
+    boolean isRebuilding() {
+        return running.isRebuilding(nowNs);
+    }
+
+    void onChunkChanged(final int id) {
+        if (chunks.isLost(id)) {
+            running.onChunkLost(id);
+        }
+    }
+
+    private @Nullable RepairPlan planRepair(final Extent extent, final RepairJob job) {
         return RepairPlan.of(extent, chunks, job.avoided, parts.settings().minRedundancy);
     }
 
@@ -153,12 +139,20 @@ final class Repairs implements MovableSegments {
 
     @Override
     public @Nullable Reposition move(final long id, final int chunk) {
+        try {
+            return describeMove(id, chunk);
+        } catch (final TableUnavailableException _) {
+            return null;
+        }
+    }
+
+    private @Nullable Reposition describeMove(final long id, final int chunk) {
         final Extent extent = books.extent(id);
         final RepairPlan plan = extent == null || isCopying(id) ? null : planForBalance(extent, chunk);
         if (extent == null || plan == null) {
             return null;
         }
-        final Job job = new Job(id);
+        final RepairJob job = new RepairJob(id);
         job.plan = plan;
         job.policy = parts.policy(extent);
         job.reposition = plan.toReposition(job.policy).attach(job);
@@ -173,7 +167,7 @@ final class Repairs implements MovableSegments {
 
     /** Null unless the extent's job is up to date, and has no destination. */
     private @Nullable RepairPlan planBeside(final RepairPlan.Action move, final Extent extent, final int chunk) {
-        final Job job = jobs.get(extent.id());
+        final RepairJob job = jobs.get(extent.id());
         if (job == null || job.reposition == null || !job.reposition.lacksDestination() || isCopying(extent.id())) {
             return null;
         }
@@ -185,7 +179,17 @@ final class Repairs implements MovableSegments {
         refused.add(reposition);
     }
 
-    private void queueBeside(final ExtentProtocol protocol, final Job job) {
+    private void onRefused(final ExtentProtocol protocol, final RepairJob job) {
+        job.refusedSinceNs = Objects.requireNonNullElse(job.refusedSinceNs, nowNs);
+        blocked.add(job.extent, job.refusedSinceNs + RepairJob.BLOCKED_AFTER_NS);
+        try {
+            queueBeside(protocol, job);
+        } catch (final TableUnavailableException _) {
+            // The request is repeated, and so is its refusal.
+        }
+    }
+
+    private void queueBeside(final ExtentProtocol protocol, final RepairJob job) {
         final Extent extent = books.extent(job.extent);
         if (extent == null || job.overtaken != null || !job.beside.isEmpty()) {
             return;
@@ -193,11 +197,11 @@ final class Repairs implements MovableSegments {
         for (final int chunk : extent.currentChunks()) {
             final RepairPlan plan = planBeside(RepairPlan.Action.MOVE, extent, chunk);
             if (plan != null) {
-                final Job move = new Job(job.extent);
+                final RepairJob move = new RepairJob(job.extent);
                 move.overtaken = job;
                 move.failures = job.failuresBeside;
                 move.plan = plan;
-                move.reposition = plan.toReposition(parts.policy(extent)).attach(move);
+                move.reposition = plan.toReposition(parts.policyOrNone(extent)).attach(move);
                 job.beside.add(move.reposition);
                 protocol.repositions().add(move.reposition);
             }
@@ -205,13 +209,13 @@ final class Repairs implements MovableSegments {
     }
 
     /** One that has been asked for stays, and is taken back by a later review. */
-    private void withdrawBeside(final ExtentProtocol protocol, final Job job) {
+    private void withdrawBeside(final ExtentProtocol protocol, final RepairJob job) {
         job.beside.removeIf(
                 move -> jobOf(move).reposition == null || protocol.repositions().remove(move));
     }
 
-    private static Job jobOf(final Reposition reposition) {
-        return (Job) Objects.requireNonNull(reposition.attachment());
+    private static RepairJob jobOf(final Reposition reposition) {
+        return (RepairJob) Objects.requireNonNull(reposition.attachment());
     }
 
     void onGranted(final Reposition reposition) {
@@ -220,14 +224,11 @@ final class Repairs implements MovableSegments {
 
     /** A reposition has lost its slots. */
     void cancel(final long number) {
-        final Copy copy = copying.get(number);
-        if (copy != null) {
-            copy.cancel();
-        }
+        running.onSlotsLost(number);
     }
 
     boolean isCopying(final long extent) {
-        return parts.copying().contains(extent);
+        return parts.copying().contains(extent) || books.table().isInDoubt(extent);
     }
 
     /** Extents for which a copy runs, waits for its turn, or is tried again. */
@@ -245,34 +246,48 @@ final class Repairs implements MovableSegments {
         int work = 0;
         for (int i = granted.size(); i > 0; i--) {
             final Reposition next = granted.remove();
-            if (begin(protocol, next)) {
-                work++;
-            } else {
-                granted.add(next);
+            try {
+                if (begin(protocol, next)) {
+                    work++;
+                } else {
+                    granted.add(next);
+                }
+            } catch (final TableUnavailableException _) {
+                protocol.endReposition(next, false);
+                end(jobOf(next), nowNs + TableUnavailableException.RETRY_NS);
             }
         }
         for (Reposition next; (next = refused.poll()) != null; ) {
-            queueBeside(protocol, jobOf(next));
+            onRefused(protocol, jobOf(next));
         }
         for (Long extent; work < REVIEWS_PER_POLL && (extent = reviews.next(nowNs)) != null; work++) {
-            // The end of a copy or conversion causes another review.
-            if (!isCopying(extent)) {
-                plan(protocol, jobs.computeIfAbsent(extent, Job::new));
+            try {
+                if (isCopying(extent)) {
+                    // The end of a copy or conversion causes another review.
+                    running.review(extent, books);
+                } else {
+                    plan(protocol, jobs.computeIfAbsent(extent, RepairJob::new));
+                }
+            } catch (final TableUnavailableException _) {
+                review(extent, nowNs + TableUnavailableException.RETRY_NS);
             }
+        }
+        for (Long extent; work < 2 * REVIEWS_PER_POLL && (extent = blocked.next(nowNs)) != null; work++) {
+            blockedListener.accept(extent);
         }
         return work;
     }
 
-    private void plan(final ExtentProtocol protocol, final Job job) {
+    private void plan(final ExtentProtocol protocol, final RepairJob job) {
         withdrawBeside(protocol, job);
         if (!job.beside.isEmpty()) {
             review(job.extent, nowNs + SOON_NS);
             return;
         }
         final long sinceNs = nowNs - job.failedAtNs;
-        final boolean isPaused = job.failures > 0 && sinceNs < pauseNs(job);
+        final boolean isPaused = job.failures > 0 && sinceNs < job.pauseNs();
         if (isPaused) {
-            review(job.extent, job.failedAtNs + pauseNs(job));
+            review(job.extent, job.failedAtNs + job.pauseNs());
         }
         if (job.avoided != 0 && sinceNs < AVOIDED_NS) {
             review(job.extent, job.failedAtNs + AVOIDED_NS);
@@ -297,8 +312,8 @@ final class Repairs implements MovableSegments {
             return;
         }
         job.plan = plan;
-        job.reposition = plan.toReposition(parts.policy(extent))
-                .failsRepeatedly(job.failures >= FAILURES_TO_TELL || job.isOvertaken)
+        job.reposition = plan.toReposition(parts.policyOrNone(extent))
+                .failsRepeatedly(job.failsRepeatedly() || job.isOvertaken)
                 .attach(job);
         job.isPaused = isPaused;
         if (isPaused) {
@@ -310,7 +325,7 @@ final class Repairs implements MovableSegments {
 
     /** False if it has to wait. */
     private boolean begin(final ExtentProtocol protocol, final Reposition reposition) {
-        final Job job = jobOf(reposition);
+        final RepairJob job = jobOf(reposition);
         final Extent extent = books.extent(job.extent);
         final RepairPlan plan = extent == null || isCopying(job.extent) ? null : planAgain(job, reposition, extent);
         if (extent == null || plan == null || !plan.equals(job.plan) || !chunks.require(reposition.destination())) {
@@ -322,18 +337,23 @@ final class Repairs implements MovableSegments {
             // A deletion that overtook the copy would take the new segment.
             return false;
         }
-        final Copy copy =
-                new Copy(extent, plan.index(), sources(job, plan, extent, reposition), chunk(reposition.destination()));
+        final List<Chunk> sources = job.sources(extent, reposition.readFrom(), chunks).stream()
+                .map(this::chunk)
+                .toList();
+        final Copy copy = new Copy(extent, plan.index(), sources, chunk(reposition.destination()));
         job.copy = copy;
+        job.refusedSinceNs = null;
         job.destinationIncarnation = chunks.incarnation(reposition.destination());
-        final Job waiting = jobs.putIfAbsent(job.extent, job);
+        final RepairJob waiting = jobs.putIfAbsent(job.extent, job);
         if (waiting != null) {
             waiting.isOvertaken = !waiting.equals(job);
             withdrawBeside(protocol, waiting);
         }
         parts.copying().add(job.extent);
-        copying.put(reposition.number(), copy);
+        running.add(reposition.number(), copy, plan, job.failsRepeatedly());
         calls.start(
+                ApplicationCall.COPY,
+                reposition.destination(),
                 "copy a segment of extent " + job.extent + " to chunk " + reposition.destination(),
                 () -> parts.disks().copy(copy),
                 generation -> store(protocol, job, reposition, copy, generation),
@@ -341,7 +361,7 @@ final class Repairs implements MovableSegments {
         return true;
     }
 
-    private @Nullable RepairPlan planAgain(final Job job, final Reposition reposition, final Extent extent) {
+    private @Nullable RepairPlan planAgain(final RepairJob job, final Reposition reposition, final Extent extent) {
         final int chunk = Objects.requireNonNull(job.plan).chunk();
         if (isPicked(reposition)) {
             // The server has judged the move by the node and zone of that time.
@@ -354,38 +374,19 @@ final class Repairs implements MovableSegments {
         return job.overtaken == null ? planRepair(extent, job) : planBeside(RepairPlan.Action.MOVE, extent, chunk);
     }
 
-    /**
-     * Those that the server chose. It does not know that a source cannot be read, and would choose it for ever: so after each failure the others take their turn, though
-     * the slots stay where it put them.
-     */
-    private List<Chunk> sources(
-            final Job job, final RepairPlan plan, final Extent extent, final Reposition reposition) {
-        final List<Integer> ids =
-                new ArrayList<>(Arrays.stream(reposition.readFrom()).boxed().toList());
-        plan.sources().stream()
-                .filter(id -> chunks.isAlive(id) && !ids.contains(id))
-                .forEach(ids::add);
-        Collections.rotate(ids, -job.failures);
-        final Integer moved = plan.chunk();
-        // A segment that moves is read where it stands, or made of the others.
-        final boolean isThere = ids.contains(moved)
-                && (ids.getFirst().equals(moved) || ids.size() <= extent.kind().needed());
-        return isThere
-                ? List.of(chunk(moved))
-                : ids.stream()
-                        .filter(id -> !id.equals(moved))
-                        .limit(extent.kind().needed())
-                        .map(this::chunk)
-                        .toList();
-    }
-
     private void store(
             final ExtentProtocol protocol,
-            final Job job,
+            final RepairJob job,
             final Reposition reposition,
             final Copy copy,
             final long generation) {
-        final Extent extent = books.extent(job.extent);
+        final Extent extent;
+        try {
+            extent = books.extent(job.extent);
+        } catch (final TableUnavailableException _) {
+            fail(protocol, job, reposition, copy);
+            return;
+        }
         if (extent == null
                 || generation < extent.generation()
                 // The comparison that follows a restart has not looked for this segment.
@@ -397,7 +398,8 @@ final class Repairs implements MovableSegments {
         final int replaced = Objects.requireNonNull(job.plan).chunk();
         // The chunk of a segment that is being rebuilt may have come back.
         final boolean replacesCopy = job.plan.isMove() || (extent.isCurrentOn(replaced) && chunks.isAlive(replaced));
-        if (replacesCopy && protocol.isInMaintenance(reposition.destination())) {
+        if (replacesCopy
+                && (protocol.isInMaintenance(reposition.destination()) || !chunks.isAlive(reposition.destination()))) {
             // Its node may have been cleared to stop, on the strength of the segment that this one would replace.
             protocol.endReposition(reposition, false);
             end(job, nowNs);
@@ -407,13 +409,21 @@ final class Repairs implements MovableSegments {
         // A shard with an unfinished write cannot renew the others, as a replica can: it must not make them stale.
         final long saved = extent.kind().dataShards() == 0 ? generation : extent.generation();
         try {
-            books.replace(protocol, extent, copy.index(), saved, reposition);
+            books.replace(protocol, extent, copy.index(), saved, reposition, isStored -> {
+                if (isStored) {
+                    onStored(job, extent, copy, saved);
+                } else {
+                    fail(protocol, job, reposition, copy);
+                }
+            });
         } catch (final IOException notSaved) {
-            fail(protocol, job, reposition, copy);
             calls.tell("save extent " + job.extent, notSaved);
-            return;
         }
+    }
+
+    private void onStored(final RepairJob job, final Extent extent, final Copy copy, final long saved) {
         job.failures = 0;
+        job.hasOnlyFailingDestination = false;
         failing.remove(job.extent);
         job.avoided = 0;
         end(job, nowNs);
@@ -425,12 +435,17 @@ final class Repairs implements MovableSegments {
         leftovers.add(left, nowNs);
     }
 
-    private void fail(final ExtentProtocol protocol, final Job job, final Reposition reposition, final Copy copy) {
+    private void fail(
+            final ExtentProtocol protocol, final RepairJob job, final Reposition reposition, final Copy copy) {
         protocol.endReposition(reposition, false);
         if (job.overtaken != null) {
             job.overtaken.failuresBeside++;
         } else if (!isPicked(reposition)) {
-            countFailure(job, reposition);
+            job.countFailure(reposition.destination(), parts.settings().minRedundancy, nowNs);
+            if (job.failsRepeatedly()) {
+                failing.put(job.extent, reposition.destination());
+                blocked.add(job.extent, nowNs + SOON_NS);
+            }
         }
         end(job, nowNs);
         leftovers.add(segment(copy, reposition.destination(), 0), nowNs);
@@ -441,23 +456,9 @@ final class Repairs implements MovableSegments {
         return reposition.isForBalance() || reposition.isForSpread() || reposition.isForLocality();
     }
 
-    private void countFailure(final Job job, final Reposition reposition) {
-        job.failures++;
-        job.failedAtNs = nowNs;
-        if (job.failures >= FAILURES_TO_TELL) {
-            failing.put(job.extent, reposition.destination());
-        }
-        final RepairPlan plan = Objects.requireNonNull(job.plan);
-        final boolean mayWait = plan.action() == RepairPlan.Action.RENEW
-                && plan.redundancyLeft() >= parts.settings().minRedundancy
-                && job.failures < FAILURES_BEFORE_ELSEWHERE;
-        // It may as well be the source that fails, so one failure is not held against a destination.
-        job.avoided = mayWait || job.failures == 1 ? 0 : reposition.destination();
-    }
-
-    private void end(final Job job, final long reviewAtNs) {
-        copying.remove(Objects.requireNonNull(job.reposition).number());
+    private void end(final RepairJob job, final long reviewAtNs) {
         if (job.copy != null) {
+            running.remove(job.extent, nowNs);
             parts.copying().remove(job.extent);
         }
         job.copy = null;
@@ -471,9 +472,5 @@ final class Repairs implements MovableSegments {
 
     private Chunk chunk(final int id) {
         return Objects.requireNonNull(chunks.get(id));
-    }
-
-    private static long pauseNs(final Job job) {
-        return Math.min(LONGEST_PAUSE_NS, FIRST_PAUSE_NS << Math.min(job.failures - 1, FAILURES_BEFORE_ELSEWHERE));
     }
 }

@@ -1,11 +1,14 @@
 package io.stowage.client.keeper;
 
-import io.stowage.client.StowageException;
+import io.stowage.client.keeper.ConversionPlan.Cause;
+import io.stowage.client.keeper.ConversionPlan.Lane;
 import io.stowage.client.keeper.ConversionPlan.Step;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.codecs.DrainMode;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Tier;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,19 +24,20 @@ final class Tiering implements Conversions.Planner {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Parts parts;
+    private final Repairs repairs;
+    private final PolicyObstacles obstacles;
     private final PoolModes modes = new PoolModes();
     private final ConversionRetries retries = new ConversionRetries();
     private final Conversions conversions;
     private final SinkCandidates candidates;
     private final AccessHistory history;
 
-    /** Extents that are hot, or differ from their policy. Those that may sink for lack of space are among the candidates instead. */
-    private final Map<Step, Agenda<Long>> due = new EnumMap<>(Step.class);
+    /** Extents that are hot, cannot be repaired in their tier, or differ from their policy. Those that may sink for lack of space are among the candidates instead. */
+    private final Map<Lane, Agenda<Long>> due = new LinkedHashMap<>();
 
     /** All that ever had a candidate or a conversion. */
     private final Set<Integer> pools = new TreeSet<>();
 
-    private boolean hasWarned;
     private long sunk;
     private long elevated;
     private long roundAtNs;
@@ -41,12 +45,25 @@ final class Tiering implements Conversions.Planner {
 
     Tiering(final Parts parts, final Repairs repairs) {
         this.parts = parts;
+        this.repairs = repairs;
+        obstacles = new PolicyObstacles(parts, retries);
         conversions = new Conversions(parts, repairs, retries, this);
         candidates = new SinkCandidates(parts.settings());
         history = new AccessHistory(parts.settings().elevationWindowNs);
-        for (final Step step : Step.values()) {
-            due.put(step, new Agenda<>());
-        }
+        Lane.ALL.forEach(this::queue);
+    }
+
+    void attach(final ExtentProtocol protocol) {
+        conversions.attach(protocol);
+        obstacles.attach(protocol);
+    }
+
+    PolicyObstacles obstacles() {
+        return obstacles;
+    }
+
+    Map<Integer, Long> failing() {
+        return retries.failing();
     }
 
     Conversions conversions() {
@@ -71,29 +88,35 @@ final class Tiering implements Conversions.Planner {
                 && extent.kind().tier() == Tier.PERFORMANCE
                 && policy.performance() != null
                 && policy.capacity() != null;
-        if (extent != null && maySink && pool != 0 && isTiered(id)) {
+        if (extent != null && maySink && pool != 0 && parts.disks().isTiered()) {
             candidates.review(extent, pool, nowNs);
             pools.add(pool);
         } else {
             candidates.remove(id);
         }
         final ConversionPlan plan = extent == null ? null : plan(extent, policy, pool);
+        obstacles.review(id, policy, maySink || plan != null);
         if (plan == null) {
             retries.forget(id);
-        } else if (isTiered(id) && !(maySink && plan.step() == Step.SINK)) {
+        } else if (parts.disks().isTiered()) {
             pools.add(pool);
-            queue(plan.step()).add(id, nowNs);
+            enqueue(id, plan, nowNs);
         }
     }
 
-    private boolean isTiered(final long extent) {
-        if (!parts.disks().isTiered() && !hasWarned) {
-            hasWarned = true;
-            parts.calls()
-                    .tell(new StowageException("the policy of extent " + extent
-                            + " requires conversions, which the disks do not offer; implement TieredDisks"));
-        }
-        return parts.disks().isTiered();
+    @Override
+    public boolean isUrgent(final ConversionPlan plan) {
+        return plan.cause() == Cause.REBUILD
+                || (plan.step() == Step.SINK && modes.of(plan.pool()).drain() == DrainMode.FAST)
+                || (plan.cause() == Cause.DRAIN && !plan.chunks().stream().allMatch(this::isSound));
+    }
+
+    /** Whether a segment is safe on a chunk while its drain waits. */
+    private boolean isSound(final int id) {
+        final Chunk chunk = parts.chunks().get(id);
+        return chunk != null
+                && chunk.health() != Health.WARNING
+                && (chunk.isolation() == Isolation.NONE || chunk.isolation() == Isolation.MAINTENANCE);
     }
 
     @Override
@@ -108,7 +131,7 @@ final class Tiering implements Conversions.Planner {
         final boolean isDue = extent.kind().tier() == Tier.PERFORMANCE
                 ? candidates.isDue(extent.id(), modes.of(pool).drain(), nowNs)
                 : modes.of(pool).mayElevate() && history.isHot(extent.id(), nowNs);
-        return ConversionPlan.of(extent, policy, pool, isDue);
+        return ConversionPlan.of(extent, policy, pool, isDue, repairs.blockedPlan(extent));
     }
 
     /** The pass has skipped less recently used extents meanwhile. */
@@ -122,7 +145,9 @@ final class Tiering implements Conversions.Planner {
         if (isSaved) {
             retries.forget(extent);
         } else {
-            queue(plan.step()).add(extent, nowNs + RETRY_NS);
+            // Also an idle extent gets one review, because its plan may have changed while it had a job.
+            queue(plan.lane().equals(Lane.IDLE_SINKS) ? new Lane(Cause.POLICY, Step.SINK) : plan.lane())
+                    .add(extent, nowNs + RETRY_NS);
         }
         if (isSaved && !plan.isInPlace()) {
             history.forget(extent);
@@ -150,44 +175,55 @@ final class Tiering implements Conversions.Planner {
         return work;
     }
 
-    private void offerDue(final Step step, final Agenda<Long> queue) {
+    private void offerDue(final Lane lane, final Agenda<Long> queue) {
         Long id;
-        for (int i = 0; i < LOOKS_PER_ROUND && conversions.hasRoom(step) && (id = queue.next(nowNs)) != null; i++) {
-            final Extent extent = parts.books().extent(id);
-            final ConversionPlan plan = extent == null ? null : plan(extent);
-            if (extent == null || plan == null) {
-                retries.forget(id);
-            } else if (plan.step() != step) {
-                queue(plan.step()).add(id, nowNs);
-            } else if (!isCandidateToSink(plan, id) && !conversions.offer(extent, plan, nowNs)) {
+        for (int i = 0; i < LOOKS_PER_ROUND && conversions.hasRoom(lane) && (id = queue.next(nowNs)) != null; i++) {
+            if (!offer(id, lane)) {
                 queue.add(id, nowNs + RETRY_NS);
             }
         }
     }
 
-    /** Such an extent waits for its turn in the order of last use. */
-    private boolean isCandidateToSink(final ConversionPlan plan, final long extent) {
-        return plan.step() == Step.SINK && candidates.isDue(extent, DrainMode.FAST, nowNs);
+    /** Returns false if the extent must be offered again. */
+    private boolean offer(final long id, final Lane lane) {
+        try {
+            final Extent extent = parts.books().extent(id);
+            final ConversionPlan plan = extent == null ? null : plan(extent);
+            if (extent == null || plan == null) {
+                retries.forget(id);
+            } else if (plan.lane().equals(lane)) {
+                return conversions.offer(extent, plan, nowNs);
+            } else {
+                enqueue(id, plan, nowNs);
+            }
+            return true;
+        } catch (final TableUnavailableException _) {
+            return false;
+        }
+    }
+
+    /** An idle extent waits for its turn among the candidates instead. */
+    private void enqueue(final long id, final ConversionPlan plan, final long dueNs) {
+        if (!plan.lane().equals(Lane.IDLE_SINKS)) {
+            queue(plan.lane()).add(id, dueNs);
+        }
     }
 
     private void offerIdle(final int pool) {
         final DrainMode mode = modes.of(pool).drain();
-        for (int i = 0; i < LOOKS_PER_ROUND && conversions.hasRoom(Step.SINK); i++) {
+        for (int i = 0; i < LOOKS_PER_ROUND && conversions.hasRoom(Lane.IDLE_SINKS); i++) {
             final SinkCandidates.Candidate next = candidates.next(pool, mode, nowNs);
             if (next == null) {
                 return;
             }
-            final Extent extent =
-                    next.equals(SinkCandidates.SKIPPED) ? null : parts.books().extent(next.extent);
-            final ConversionPlan plan = extent == null ? null : plan(extent);
-            if (extent != null && plan != null && plan.step() == Step.SINK) {
-                conversions.offer(extent, plan, nowNs);
+            if (!next.equals(SinkCandidates.SKIPPED)) {
+                offer(next.extent, Lane.IDLE_SINKS);
             }
         }
     }
 
-    private Agenda<Long> queue(final Step step) {
-        return due.computeIfAbsent(step, _ -> new Agenda<>());
+    private Agenda<Long> queue(final Lane lane) {
+        return due.computeIfAbsent(lane, _ -> new Agenda<>());
     }
 
     private long bytesToSink(final int pool) {

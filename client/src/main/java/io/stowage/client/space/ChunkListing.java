@@ -91,6 +91,11 @@ public final class ChunkListing {
         return safetyVersion;
     }
 
+    /** {@return whether the latest listing came from a cluster at feature level 4 or above, and so has racks and zones} */
+    public boolean hasFailureDomains() {
+        return safetyVersion != 0;
+    }
+
     long topologyVersion() {
         return topologyVersion;
     }

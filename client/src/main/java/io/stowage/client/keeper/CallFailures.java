@@ -1,0 +1,109 @@
+package io.stowage.client.keeper;
+
+import io.stowage.codecs.ApplicationCall;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the calls to the application that keep failing or hang. */
+final class CallFailures {
+    private static final int MIN_FAILURES = 3;
+
+    /** Longer than it takes to notice that a daemon is dead, which is a finding of its own. */
+    private static final long MIN_FAILING_NS = TimeUnit.SECONDS.toNanos(15);
+
+    /** A call that is not retried for so long is no longer needed. */
+    private static final long EXPIRY_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** Balance and spread repair retry a copy far less often. */
+    private static final long COPY_EXPIRY_NS = TimeUnit.MINUTES.toNanos(5);
+
+    private static final long HUNG_NS = TimeUnit.MINUTES.toNanos(5);
+    private static final int MAX_SERIES = 1_024;
+
+    /** These may never be repeated for one extent, and yet fail for all. */
+    private static final Set<ApplicationCall> COUNTED_TOGETHER =
+            Set.of(ApplicationCall.SAVE, ApplicationCall.REMOVE, ApplicationCall.CONVERT);
+
+    /** @param subject the id of an extent or chunk. */
+    record Call(ApplicationCall kind, long subject) {
+        static final Call NONE = new Call(ApplicationCall.NONE, 0);
+    }
+
+    record Pending(long number, Call call, long sinceNs) {}
+
+    /** Failures without a success in between. */
+    private record Series(Call last, long count, long firstNs, long lastNs) {
+        Series then(final Series next) {
+            return new Series(next.last, count + 1, firstNs, next.lastNs);
+        }
+    }
+
+    /** By {@link Call} or by its kind, oldest first. */
+    private final Map<Object, Series> series = new LinkedHashMap<>();
+
+    private final Set<Pending> pending = new LinkedHashSet<>();
+    private long started;
+    private long nowNs;
+
+    void advance(final long timeNs) {
+        nowNs = timeNs;
+    }
+
+    Pending onStart(final ApplicationCall kind, final long subject) {
+        final Pending call = new Pending(++started, new Call(kind, subject), nowNs);
+        pending.add(call);
+        return call;
+    }
+
+    void onEnd(final Pending call) {
+        pending.remove(call);
+    }
+
+    void onSuccess(final ApplicationCall kind, final long subject) {
+        if (!series.isEmpty()) {
+            series.remove(kind);
+            series.remove(new Call(kind, subject));
+        }
+    }
+
+    void onFailure(final ApplicationCall kind, final long subject) {
+        final Series one = new Series(new Call(kind, subject), 1, nowNs, nowNs);
+        if (series.size() < MAX_SERIES || series.containsKey(one.last)) {
+            series.merge(one.last, one, Series::then);
+        }
+        if (COUNTED_TOGETHER.contains(kind)) {
+            series.merge(kind, one, Series::then);
+        }
+    }
+
+    /**
+     * The call that has hung or failed longest, or {@link Call#NONE}.
+     *
+     * @param isCovered whether another finding covers the failures of a call; they are forgotten.
+     */
+    Call worst(final Predicate<Call> isCovered) {
+        series.values().removeIf(each -> isCovered.test(each.last) || hasExpired(each));
+        return Stream.concat(
+                        pending.stream()
+                                .limit(1)
+                                .filter(each -> nowNs - each.sinceNs >= HUNG_NS)
+                                .map(Pending::call),
+                        series.values().stream()
+                                .filter(each ->
+                                        each.count >= MIN_FAILURES && each.lastNs - each.firstNs >= MIN_FAILING_NS)
+                                .map(Series::last))
+                .findFirst()
+                .orElse(Call.NONE);
+    }
+
+    private boolean hasExpired(final Series failed) {
+        return Math.abs(nowNs - failed.lastNs)
+                        >= (failed.last.kind == ApplicationCall.COPY ? COPY_EXPIRY_NS : EXPIRY_NS)
+                && pending.stream().noneMatch(each -> each.call.equals(failed.last));
+    }
+}

@@ -1,0 +1,147 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.space.ChunkListing;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.ChunkStateChangedDecoder;
+import io.stowage.codecs.ChunksReplyDecoder;
+import io.stowage.codecs.Isolation;
+import io.stowage.codecs.Tier;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.agrona.collections.IntHashSet;
+
+/**
+ * Checks whether a conversion would give up spread without need. The server cannot, because it does not know the old layout.
+ *
+ * <p>The new kind or the other tier's topology may allow less spread than the extent has, and the policy has accepted that. So a layout is rejected only if
+ * it is worse than the old one at some level, and a chunk of its tier could improve it there.
+ */
+final class ConversionSpread implements ChunkListing.Listener {
+    /** The levels are node, brick, rack and zone. */
+    private static final int ZONE = 3;
+
+    private record Position(int chunk, int pool, List<Long> domains, boolean hasCapacity, boolean hasPerformance) {
+        long domain(final int level) {
+            return domains.get(level);
+        }
+
+        boolean offers(final Tier tier) {
+            return tier == Tier.CAPACITY ? hasCapacity : hasPerformance;
+        }
+    }
+
+    private final ChunkMap chunks;
+    private final Map<Integer, Position> positions = new HashMap<>();
+
+    ConversionSpread(final ChunkMap chunks) {
+        this.chunks = chunks;
+    }
+
+    @Override
+    public void onChunk(final ChunksReplyDecoder.RowsDecoder row) {
+        final List<Long> domains =
+                List.of(row.node(), row.brick() == 0 ? -row.node() : row.brick(), row.rack(), row.zone());
+        final int id = (int) row.chunk();
+        positions.put(
+                id, new Position(id, (int) row.pool(), domains, row.capacityBytes() > 0, row.performanceBytes() > 0));
+    }
+
+    @Override
+    public void onListed(final IntHashSet ids) {
+        positions.keySet().retainAll(ids);
+    }
+
+    @Override
+    public void onStateChanged(final ChunkStateChangedDecoder event) {}
+
+    boolean isLowered(final ConversionPlan plan, final List<Integer> destinations, final int preferredZone) {
+        final List<Position> before = lookUp(plan.chunks());
+        final List<Position> after = lookUp(destinations);
+        return IntStream.rangeClosed(0, ZONE)
+                .filter(level -> isWorse(plan, sizes(before, level), sizes(after, level)))
+                .anyMatch(level -> positions.values().stream()
+                        .anyMatch(other ->
+                                isWorthWaitingFor(other, plan) && improves(other, after, level, preferredZone)));
+    }
+
+    private List<Position> lookUp(final List<Integer> ids) {
+        return ids.stream().map(positions::get).filter(Objects::nonNull).toList();
+    }
+
+    /** The segments in each domain of a level, most first. */
+    private static List<Long> sizes(final List<Position> layout, final int level) {
+        return layout.stream()
+                .collect(Collectors.groupingBy(each -> each.domain(level), Collectors.counting()))
+                .values()
+                .stream()
+                .sorted(Comparator.reverseOrder())
+                .toList();
+    }
+
+    /** A layout with one segment in each domain is as good as its kind allows. */
+    private static boolean isWorse(final ConversionPlan plan, final List<Long> before, final List<Long> after) {
+        return after.size() < plan.target().segments()
+                && (after.size() < before.size()
+                        || survivedLosses(after, plan.target()) < survivedLosses(before, plan.from()));
+    }
+
+    private static int survivedLosses(final List<Long> sizes, final ExtentKind kind) {
+        int losses = 0;
+        for (long spare = (long) kind.segments() - kind.needed();
+                losses < sizes.size() && sizes.get(losses) <= spare;
+                losses++) {
+            spare -= sizes.get(losses);
+        }
+        return losses;
+    }
+
+    /** A drain waits only for a chunk that is temporarily unavailable, as it does within a tier. Other work also waits for one that is full or has failed. */
+    private boolean isWorthWaitingFor(final Position position, final ConversionPlan plan) {
+        final Chunk chunk = chunks.get(position.chunk);
+        if (chunk == null
+                || chunk.adminState() != AdminState.IN_USE
+                || position.pool != plan.pool()
+                || !position.offers(plan.target().tier())) {
+            return false;
+        }
+        return !plan.isRepair()
+                || (!chunk.isLost() && (!chunk.isAlive() || chunk.isolation() == Isolation.MAINTENANCE));
+    }
+
+    /** Whether a segment would meet fewer siblings on another chunk at this level, and more at none. The preferred zone keeps its share. */
+    private static boolean improves(
+            final Position other, final List<Position> layout, final int level, final int zone) {
+        final int share = Math.min(layout.size() / 2 + 1, Math.max(1, layout.size() - 1));
+        for (final Position moved : layout) {
+            if (change(layout, moved, other, level) < 0
+                    && !layout.contains(other)
+                    && IntStream.rangeClosed(0, ZONE).allMatch(each -> change(layout, moved, other, each) <= 0)
+                    && (moved.domain(ZONE) != zone
+                            || other.domain(ZONE) == zone
+                            || count(layout, ZONE, zone) > share)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** How many more siblings a segment meets after a move. */
+    private static int change(final List<Position> layout, final Position from, final Position to, final int level) {
+        return from.domain(level) == to.domain(level)
+                ? 0
+                : count(layout, level, to.domain(level)) - count(layout, level, from.domain(level)) + 1;
+    }
+
+    private static int count(final List<Position> layout, final int level, final long domain) {
+        int count = 0;
+        for (final Position each : layout) {
+            count += each.domain(level) == domain ? 1 : 0;
+        }
+        return count;
+    }
+}

@@ -1,0 +1,82 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.StowageException;
+import io.stowage.client.space.ExtentProtocol;
+import io.stowage.codecs.PolicyObstacle;
+import java.util.EnumSet;
+import java.util.Set;
+import org.agrona.collections.LongHashSet;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the extents whose policies cannot be applied. Missing features also go to the error handler once, because an older server shows no finding. */
+final class PolicyObstacles {
+    private final Parts parts;
+    private final ConversionRetries retries;
+    private final LongHashSet needLevel = new LongHashSet();
+    private final LongHashSet needConversions = new LongHashSet();
+    private final Set<PolicyObstacle> warned = EnumSet.noneOf(PolicyObstacle.class);
+    private @Nullable ExtentProtocol session;
+
+    PolicyObstacles(final Parts parts, final ConversionRetries retries) {
+        this.parts = parts;
+        this.retries = retries;
+    }
+
+    void attach(final ExtentProtocol protocol) {
+        session = protocol;
+    }
+
+    private boolean isLevelTooLow() {
+        return session != null && !session.chunkListing().hasFailureDomains();
+    }
+
+    /** @param converts whether the policy calls for a conversion, now or once the extent is idle. */
+    void review(final long id, final ExtentPolicy policy, final boolean converts) {
+        final boolean hasEffect = converts
+                || policy.attachedNode() != 0
+                || policy.preferredZone() != 0
+                || (policy.performance() != null && policy.capacity() != null);
+        if (update(needLevel, id, hasEffect && isLevelTooLow())) {
+            warn(
+                    PolicyObstacle.FEATURE_LEVEL,
+                    id,
+                    "requires feature level 4; upgrade the servers, and check upgrade.level");
+        }
+        if (update(needConversions, id, converts && !parts.disks().isTiered())) {
+            warn(
+                    PolicyObstacle.NO_CONVERSIONS,
+                    id,
+                    "requires conversions, which the disks do not offer; implement TieredDisks");
+        }
+    }
+
+    /** Returns true if the extent was added. */
+    private static boolean update(final LongHashSet extents, final long id, final boolean isMember) {
+        if (!isMember) {
+            extents.remove(id);
+        }
+        return isMember && extents.add(id);
+    }
+
+    private void warn(final PolicyObstacle obstacle, final long id, final String text) {
+        if (warned.add(obstacle)) {
+            parts.calls().tell(new StowageException("the policy of extent " + id + ' ' + text));
+        }
+    }
+
+    /** Reports the obstacle that must be removed first. */
+    void report(final ExtentProtocol protocol) {
+        for (final PolicyObstacle obstacle : PolicyObstacle.values()) {
+            final int extents = switch (obstacle) {
+                case FEATURE_LEVEL -> isLevelTooLow() ? needLevel.size() : 0;
+                case NO_CONVERSIONS -> needConversions.size();
+                default -> retries.blockedBy(obstacle);
+            };
+            if (extents > 0) {
+                protocol.policyObstacle(obstacle, extents);
+                return;
+            }
+        }
+        protocol.policyObstacle(PolicyObstacle.NONE, 0);
+    }
+}

@@ -1,0 +1,65 @@
+package io.stowage.client.keeper;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The copies in progress. Cancels those that cannot succeed, and moves that would hold up a repair. */
+final class RunningCopies {
+    /** Bridges the gap between one rebuild and the grant of the next. */
+    private static final long REBUILD_GAP_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** @param isRebuild false for one that keeps failing, which must not hold up other work. */
+    private record Running(long number, Copy copy, boolean isMove, boolean isRebuild) {}
+
+    private final Map<Long, Running> byExtent = new HashMap<>();
+    private int rebuilds;
+    private @Nullable Long rebuiltAtNs;
+
+    void add(final long number, final Copy copy, final RepairPlan plan, final boolean failsRepeatedly) {
+        final boolean isRebuild = plan.action() == RepairPlan.Action.REBUILD && !failsRepeatedly;
+        byExtent.put(copy.extent().id(), new Running(number, copy, plan.isMove(), isRebuild));
+        rebuilds += isRebuild ? 1 : 0;
+    }
+
+    void remove(final long extent, final long nowNs) {
+        if (Objects.requireNonNull(byExtent.remove(extent)).isRebuild) {
+            rebuilds--;
+            rebuiltAtNs = nowNs;
+        }
+    }
+
+    boolean isRebuilding(final long nowNs) {
+        return rebuilds > 0 || (rebuiltAtNs != null && nowNs - rebuiltAtNs < REBUILD_GAP_NS);
+    }
+
+    void onSlotsLost(final long number) {
+        cancelIf(each -> each.number == number);
+    }
+
+    void onChunkLost(final int chunk) {
+        cancelIf(each -> each.copy.destination().id() == chunk
+                || each.copy.sources().stream().anyMatch(source -> source.id() == chunk)
+                || (each.isMove && each.copy.extent().isCurrentOn(chunk)));
+    }
+
+    /** Cancels the copy of a deleted extent, and the move of one that has got a stale segment. */
+    void review(final long id, final Books books) {
+        final Running running = byExtent.get(id);
+        if (running != null) {
+            final Extent extent = books.extent(id);
+            if (extent == null
+                    || (running.isMove
+                            && !extent.segments().equals(running.copy.extent().segments()))) {
+                running.copy.cancel();
+            }
+        }
+    }
+
+    private void cancelIf(final Predicate<Running> isObsolete) {
+        byExtent.values().stream().filter(isObsolete).forEach(each -> each.copy.cancel());
+    }
+}

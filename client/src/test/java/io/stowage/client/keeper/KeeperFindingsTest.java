@@ -1,0 +1,147 @@
+package io.stowage.client.keeper;
+
+import static io.stowage.client.keeper.PolicyCluster.CODED;
+import static io.stowage.client.keeper.PolicyCluster.FAST;
+import static io.stowage.client.keeper.PolicyCluster.PINNED;
+import static io.stowage.client.keeper.PolicyCluster.TIERED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.stowage.client.blocking.TroubleRow;
+import io.stowage.codecs.ApplicationCall;
+import io.stowage.codecs.ChunksReplyEncoder;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.PolicyObstacle;
+import io.stowage.codecs.TroubleKind;
+import java.util.List;
+import java.util.Random;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Whatever keeps failing is reported to the server, until it works again. */
+class KeeperFindingsTest {
+    private final PolicyCluster cluster = new PolicyCluster(1);
+    private final Store store = cluster.store;
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    private static void assertReported(final Store in, final TroubleKind kind, final long expected, final long found) {
+        assertThat(in.queries().troubles())
+                .extracting(TroubleRow::kind, TroubleRow::expected, TroubleRow::found)
+                .containsExactly(tuple(kind, expected, found));
+    }
+
+    private void awaitNoFinding() {
+        store.await("the finding ends", () -> store.queries().troubles().isEmpty());
+    }
+
+    @Test
+    void shouldReportSinksThatKeepFailing() {
+        cluster.addNodes(3, 200, 50);
+        final List<Long> ids = cluster.fill(10, ExtentPolicy.of(FAST));
+        cluster.disks.of(1).refusesWrites = true;
+        cluster.setPolicy(ids, ExtentPolicy.of(CODED));
+        store.pass(35_000);
+
+        assertThat(store.queries().troubles())
+                .extracting(TroubleRow::kind, TroubleRow::found)
+                .containsExactly(tuple(TroubleKind.COPIES_FAILING, 10L));
+        cluster.disks.of(1).refusesWrites = false;
+        awaitNoFinding();
+    }
+
+    @Test
+    void shouldReportBalanceMovesThatKeepFailing() {
+        cluster.addNodes(3, 100, 0);
+        cluster.fill(80, ExtentPolicy.of(Store.REPLICAS));
+        cluster.addNodes(1, 100, 0);
+        cluster.disks.of(4).refusesWrites = true;
+        store.await("it is reported", () -> !store.queries().troubles().isEmpty());
+
+        assertReported(store, TroubleKind.CALLS_FAILING, ApplicationCall.COPY.value(), 4);
+        cluster.disks.of(4).refusesWrites = false;
+        awaitNoFinding();
+    }
+
+    @Test
+    void shouldReportATableThatTakesNoNewExtent() {
+        cluster.addNodes(3, 200, 50);
+        store.table.isFull = true;
+        for (int i = 0; i < 5; i++) {
+            final var _ = cluster.allocate(TIERED);
+            store.pass(6_000);
+        }
+
+        assertReported(store, TroubleKind.CALLS_FAILING, ApplicationCall.SAVE.value(), cluster.lastId());
+        awaitNoFinding();
+    }
+
+    @Test
+    void shouldReportACallThatHangs() {
+        cluster.addNodes(3, 200, 50);
+        cluster.disks.lateMs = 400_000;
+        cluster.setPolicy(cluster.fill(1, ExtentPolicy.of(FAST)), ExtentPolicy.of(CODED));
+        store.pass(290_000);
+        assertThat(store.queries().troubles()).isEmpty();
+        store.pass(30_000);
+
+        assertReported(store, TroubleKind.CALLS_FAILING, ApplicationCall.CONVERT.value(), cluster.lastId());
+        awaitNoFinding();
+    }
+
+    @Test
+    void shouldReportAPolicyWhoseOnlyTierIsFull() {
+        cluster.addNodes(3, 200, 10);
+        final List<Long> ids = cluster.fill(12, ExtentPolicy.of(CODED));
+        cluster.setPolicy(ids, ExtentPolicy.of(FAST));
+        store.pass(120_000);
+
+        assertReported(store, TroubleKind.POLICY_NOT_APPLIED, PolicyObstacle.REFUSED.value(), 5);
+        cluster.setPolicy(ids, TIERED);
+        awaitNoFinding();
+    }
+
+    @Test
+    void shouldReportPoliciesBelowFeatureLevelFour() {
+        store.tap = new Store.Tap() {
+            @Override
+            public void beforeClient(final UnsafeBuffer frame) {
+                if (new MessageHeaderDecoder().wrap(frame, 0).templateId() == ChunksReplyEncoder.TEMPLATE_ID) {
+                    new ChunksReplyEncoder()
+                            .wrap(frame, MessageHeaderDecoder.ENCODED_LENGTH)
+                            .safetyVersion(0);
+                }
+            }
+        };
+        cluster.addNodes(3, 200, 50);
+        cluster.fill(2, ExtentPolicy.of(CODED));
+        cluster.fill(3, ExtentPolicy.of(FAST).attachedTo(1));
+        cluster.fill(4, TIERED);
+        store.pass(20_000);
+
+        assertReported(store, TroubleKind.POLICY_NOT_APPLIED, PolicyObstacle.FEATURE_LEVEL.value(), 7);
+        assertThat(store.errors).singleElement().asString().contains("feature level 4");
+        store.tap = new Store.Tap() {};
+        awaitNoFinding();
+    }
+
+    @Test
+    void shouldReportPoliciesThatNeedTieredDisks() {
+        final MemoryTable table = new MemoryTable() {
+            @Override
+            public ExtentPolicy policy(final Extent extent) {
+                return ExtentPolicy.of(PINNED);
+            }
+        };
+        try (Store plain = new Store(3, new MemoryDisks(new Random(1)), table, _ -> {})) {
+            plain.fill(5, Store.REPLICAS);
+            plain.pass(10_000);
+
+            assertReported(plain, TroubleKind.POLICY_NOT_APPLIED, PolicyObstacle.NO_CONVERSIONS.value(), 5);
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.stowage.client.keeper;
+
+import static io.stowage.client.keeper.PolicyCluster.CODED;
+import static io.stowage.client.keeper.PolicyCluster.FAST;
+import static io.stowage.client.keeper.PolicyCluster.PINNED;
+import static io.stowage.client.keeper.PolicyCluster.TIERED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** An extent that cannot be rebuilt or drained in its tier goes to the other one, if its policy allows that. */
+class KeeperOtherTierTest {
+    private final PolicyCluster cluster = new PolicyCluster(1);
+    private final Store store = cluster.store;
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    /** The PERFORMANCE tier is on the first nodes. */
+    private void addTiers(final int fastNodes) {
+        cluster.addNodes(fastNodes, 0, 200);
+        cluster.addNodes(3, 400, 0);
+    }
+
+    @Test
+    void shouldRebuildInTheCapacityTierWhatThePolicyAllowsThere() {
+        addTiers(3);
+        final List<Long> tiered = cluster.fill(36, TIERED);
+        final List<Long> pinned = cluster.fill(3, ExtentPolicy.of(PINNED));
+        final List<Long> single =
+                cluster.fill(3, ExtentPolicy.tiered(FAST, ExtentKind.replicas(Store.THICK, Store.MIB, 1)));
+        cluster.disks.of(1).isUp = false;
+
+        cluster.awaitKind(tiered, CODED);
+        store.pass(60_000);
+
+        assertThat(cluster.converted()).containsExactlyInAnyOrderElementsOf(tiered);
+        assertThat(cluster.disks.conversions).flatMap(Conversion::sources).noneMatch(Chunk::isLost);
+        assertThat(store.keeper.status().repairs()).isEqualTo(pinned.size() + single.size());
+        cluster.disks.of(1).isUp = true;
+        cluster.awaitOrder();
+    }
+
+    @Test
+    void shouldRebuildInThePerformanceTier() {
+        addTiers(3);
+        final List<Long> ids = cluster.fill(20, ExtentPolicy.of(CODED));
+        cluster.setPolicy(ids, TIERED);
+        cluster.disks.of(4).isUp = false;
+
+        cluster.awaitKind(ids, FAST);
+        cluster.awaitOrder();
+    }
+
+    @Test
+    void shouldNotReadAStaleSegment() {
+        addTiers(3);
+        final long id = cluster.fill(1, TIERED).getFirst();
+        cluster.disks.of(1).refusesWrites = true;
+        assertThat(store.write(id)).isTrue();
+
+        cluster.awaitKind(List.of(id), CODED);
+
+        assertThat(cluster.disks.conversions).flatMap(Conversion::sources).noneMatch(chunk -> chunk.id() == 1);
+        cluster.awaitOrder();
+    }
+
+    @Test
+    void shouldStayInATierThatHasADestination() {
+        addTiers(4);
+        cluster.fill(36, TIERED);
+        cluster.disks.of(1).isUp = false;
+
+        cluster.awaitOrder();
+        assertThat(cluster.disks.conversions).isEmpty();
+    }
+
+    @Test
+    void shouldDrainAWholeTier() {
+        addTiers(4);
+        final List<Long> ids = cluster.fill(60, TIERED);
+        for (int chunk = 1; chunk <= 4; chunk++) {
+            store.server.require(store.server.removeChunk(store.operator, chunk));
+        }
+
+        store.pass(30_000);
+
+        assertThat(cluster.ofKind(ids, CODED)).isEqualTo(ids);
+        cluster.awaitOrder();
+        assertThat(store.errors).isEmpty();
+    }
+}
