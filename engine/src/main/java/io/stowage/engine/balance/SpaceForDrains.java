@@ -3,8 +3,10 @@ package io.stowage.engine.balance;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.codecs.Feasibility;
 import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.PoolTable.Feedback;
+import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 import java.util.function.IntPredicate;
@@ -17,6 +19,7 @@ final class SpaceForDrains {
     /** With one more than the drain needs, a chunk can take what another passes on. */
     private static final int LEAST_SEGMENTS = 2;
 
+    private final ClusterTable cluster;
     private final PoolTable pools;
     private final SpaceLimits limits;
     private final CandidateIndex index;
@@ -27,6 +30,7 @@ final class SpaceForDrains {
     private long shareBytes;
 
     SpaceForDrains(final Tables tables, final CandidateIndex index, final BalanceTargets targets) {
+        cluster = tables.cluster;
         pools = tables.pools;
         limits = tables.limits;
         this.index = index;
@@ -66,11 +70,13 @@ final class SpaceForDrains {
         return shareBytes > 0 && isFull(position) ? shareBytes : 0;
     }
 
+    /** A chunk with space for just one segment may have too little to take one from a full chunk, so from level 5 on it frees space too. */
     private boolean isFull(final int position) {
+        final int segments = cluster.level() >= RulesLevel.V0_5 ? LEAST_SEGMENTS : 1;
         final int chunk = targets.chunk(position);
         return index.isEligible(chunk)
                 && targets.role(position) != BalanceRole.LEAVES
                 && targets.load(position) > 0
-                && limits.limit(chunk, targets.tier(), true) - targets.load(position) < unplacedBytes;
+                && limits.limit(chunk, targets.tier(), true) - targets.load(position) < segments * unplacedBytes;
     }
 }

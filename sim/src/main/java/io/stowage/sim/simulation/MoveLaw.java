@@ -53,7 +53,7 @@ final class MoveLaw {
     private final BlockingQueries server;
     private final ArrayDeque<Move> recent = new ArrayDeque<>();
 
-    /** When each tier of a chunk was last full while that tier of its pool had segments to drain. */
+    /** When each tier of a chunk last lacked space for two segments while that tier of its pool had segments to drain. */
     private final Map<ChunkTier, Long> blockedDrainAtNs = new HashMap<>();
 
     private long restoredAtNs = -LEAVING_NS;
@@ -75,7 +75,7 @@ final class MoveLaw {
         }
         final List<SpaceRow> space = server.space();
         for (final SpaceRow row : space) {
-            if (100 * (row.allocated() + SEGMENT_BYTES) > FULL_PERCENT * row.capacity()
+            if (100 * (row.allocated() + 2 * SEGMENT_BYTES) > FULL_PERCENT * row.capacity()
                     && space.stream().anyMatch(other -> drainsTo(other, row, oracle))) {
                 blockedDrainAtNs.put(new ChunkTier(row.chunk(), row.tier()), world.nowNs());
             }
