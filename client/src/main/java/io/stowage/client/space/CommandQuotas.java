@@ -25,8 +25,14 @@ final class CommandQuotas {
     private long[] news = new long[16];
 
     private long[] told = new long[16];
+
+    /** The change of each row in the heartbeat that was encoded last. Equal to {@link #told} if it did not include the row. */
+    private long[] encoded = new long[16];
+
+    /** The same for the last heartbeat that was sent: one that met back pressure was only encoded. */
+    private long[] inFlight = new long[16];
+
     private long newsCount;
-    private long newsUnderWay;
     private int count;
     private int next;
     private boolean isUrgent;
@@ -63,6 +69,8 @@ final class CommandQuotas {
         waits = Arrays.copyOf(waits, length);
         news = Arrays.copyOf(news, length);
         told = Arrays.copyOf(told, length);
+        encoded = Arrays.copyOf(encoded, length);
+        inFlight = Arrays.copyOf(inFlight, length);
     }
 
     private void changed(final int row) {
@@ -167,6 +175,7 @@ final class CommandQuotas {
     /** Tells what the server has not heard, and what waits for its answer; as many as a message takes, the others next time. */
     void encode(final EmHeartbeatEncoder beat, final int most) {
         final EmHeartbeatEncoder.QuotasEncoder quotas = beat.quotasCount(Math.min(most, count));
+        System.arraycopy(told, 0, encoded, 0, count);
         int sent = 0;
         int row = next;
         for (int i = 0; i < count && sent < most; i++) {
@@ -181,6 +190,7 @@ final class CommandQuotas {
                         .waiting(waits[row])
                         .kind(CommandKind.get((short) (keys[row] & 0xFF)))
                         .allowed(allowed[row]);
+                encoded[row] = news[row];
                 sent++;
             }
         }
@@ -191,15 +201,11 @@ final class CommandQuotas {
     /** What was encoded last has left. A beat that was pushed back has told nothing. */
     void onSent() {
         isUrgent = false;
-        newsUnderWay = newsCount;
+        System.arraycopy(encoded, 0, inFlight, 0, count);
     }
 
     /** The last beat was answered: what it told is known. */
     void onHeard() {
-        for (int row = 0; row < count; row++) {
-            if (news[row] <= newsUnderWay) {
-                told[row] = news[row];
-            }
-        }
+        System.arraycopy(inFlight, 0, told, 0, count);
     }
 }
