@@ -131,7 +131,7 @@ public final class SnapshotIntake implements AutoCloseable {
         try {
             Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
             isPublished = true;
-            SnapshotWriter.forceDirectory(target);
+            SnapshotWriter.forceParent(target);
         } catch (final IOException e) {
             throw failed(target, e);
         }

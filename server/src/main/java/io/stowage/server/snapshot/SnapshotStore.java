@@ -122,7 +122,8 @@ public final class SnapshotStore {
             final Path mark = directory.resolve(String.format(Locale.ROOT, "%s%019d", LIMITS_CHANGED, position));
             if (!Files.exists(mark)) {
                 Files.createFile(mark);
-                SnapshotWriter.forceDirectory(directory);
+                SnapshotWriter.forceParent(mark);
+                SnapshotWriter.forceParent(directory);
             }
         } catch (final IOException e) {
             throw new SnapshotException(

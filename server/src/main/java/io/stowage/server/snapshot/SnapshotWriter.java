@@ -37,7 +37,7 @@ final class SnapshotWriter {
             final long bytes = writeAndForce(engine, unfinished);
             Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
             isPublished = true;
-            forceDirectory(target);
+            forceParent(target);
             return bytes;
         } finally {
             if (!isPublished) {
@@ -85,7 +85,7 @@ final class SnapshotWriter {
         }
     }
 
-    static void forceDirectory(final Path target) throws IOException {
+    static void forceParent(final Path target) throws IOException {
         final Path directory = target.toAbsolutePath().getParent();
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
