@@ -44,18 +44,24 @@ public record NetworkRates(Rate received, Rate sent) {
     private static Rate rate(final NetworkTraffic earlier, final NetworkTraffic later, final double seconds) {
         // Counters start again all at once, and run out one by one.
         final boolean anew = later.bytes() < earlier.bytes() && later.packets() < earlier.packets();
+        // Two counters of 32 bits can also wrap together, and old errors must not count again then.
+        final boolean isSurelyReset =
+                anew && !(earlier.bytes() < NARROW_COUNTER_VALUES && isNearWrap(earlier.packets()));
         return new Rate(
                 counted(earlier.bytes(), later.bytes(), anew) / seconds,
                 counted(earlier.packets(), later.packets(), anew) / seconds,
-                counted(earlier.errors(), later.errors(), anew) / seconds,
-                counted(earlier.drops(), later.drops(), anew) / seconds);
+                counted(isSurelyReset ? 0 : earlier.errors(), later.errors(), anew) / seconds,
+                counted(isSurelyReset ? 0 : earlier.drops(), later.drops(), anew) / seconds);
     }
 
     private static double counted(final long earlier, final long later, final boolean anew) {
         if (later >= earlier) {
             return later - earlier;
         }
-        final boolean ranOut = !anew && earlier >= NARROW_COUNTER_VALUES / 2 && earlier < NARROW_COUNTER_VALUES;
-        return ranOut ? later + NARROW_COUNTER_VALUES - earlier : later;
+        return !anew && isNearWrap(earlier) ? later + NARROW_COUNTER_VALUES - earlier : later;
+    }
+
+    private static boolean isNearWrap(final long counter) {
+        return counter >= NARROW_COUNTER_VALUES / 2 && counter < NARROW_COUNTER_VALUES;
     }
 }

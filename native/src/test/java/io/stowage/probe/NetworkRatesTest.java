@@ -14,6 +14,19 @@ final class NetworkRatesTest {
     private static final long NARROW = 1L << 32;
 
     @Test
+    void shouldCountAllErrorsSinceAResetThoughTheyExceedTheEarlierOnes() {
+        assertThat(rate(new NetworkTraffic(9_000, 7_000, 50, 20), new NetworkTraffic(600, 10, 80, 20)))
+                .isEqualTo(new Rate(60, 1, 8, 2));
+    }
+
+    @Test
+    void shouldNotCountOldErrorsAgainWhenBytesAndPacketsWrapTogether() {
+        assertThat(rate(new NetworkTraffic(NARROW - 400, NARROW - 10, 50, 0), new NetworkTraffic(600, 10, 50, 0))
+                        .errors())
+                .isZero();
+    }
+
+    @Test
     void shouldDivideByTheTime() {
         assertThat(rate(new NetworkTraffic(1_000, 100, 10, 1), new NetworkTraffic(21_000, 300, 15, 1)))
                 .isEqualTo(new Rate(2_000, 20, 0.5, 0));
