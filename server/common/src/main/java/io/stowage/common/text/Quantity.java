@@ -111,7 +111,7 @@ public enum Quantity {
 
     /** A comma or point stands before decimals or between thousands; what may be either is refused. */
     private BigDecimal number(final String written, final long size) {
-        final boolean isCounted = size <= Objects.requireNonNull(Units.size(this, ownUnit));
+        final boolean isCounted = size <= sizeOf(ownUnit);
         final Matcher grouped = GROUPED.matcher(written);
         try {
             if (!grouped.matches()) {
@@ -149,19 +149,25 @@ public enum Quantity {
      */
     public String likelier(final String text, final long usual) {
         final String plain = plain(text);
-        final long value = plain.matches("[0-9]{1,18}") ? read(plain) : 0;
+        // As a double, because it may not fit a long once it is multiplied by a unit.
+        final double number = plain.matches("[0-9]{1,18}") ? Double.parseDouble(plain) : 0;
+        final double value = number * sizeOf(ownUnit);
         if (value == 0 || value * DOUBTFUL > usual || (this == SIZE && value >= WRITTEN_OUT_BYTES)) {
             return "";
         }
         return Units.usual(this).stream()
+                .min(Comparator.comparingDouble(unit -> timesApart(number * sizeOf(unit), usual)))
+                .filter(unit -> timesApart(number * sizeOf(unit), usual) * NEARER <= timesApart(value, usual))
                 .map(unit -> plain + ' ' + unit)
-                .min(Comparator.comparingDouble(candidate -> timesApart(read(candidate), usual)))
-                .filter(candidate -> timesApart(read(candidate), usual) * NEARER <= timesApart(value, usual))
                 .orElse("");
     }
 
-    private static double timesApart(final long one, final long other) {
-        return (double) Math.max(one, other) / Math.min(one, other);
+    private long sizeOf(final String unit) {
+        return Objects.requireNonNull(Units.size(this, unit.toLowerCase(Locale.ROOT)));
+    }
+
+    private static double timesApart(final double one, final long other) {
+        return Math.max(one / other, other / one);
     }
 
     /** Full-width digits, typographic dashes and blanks that do not break, as a keyboard has them. */
