@@ -33,6 +33,19 @@ class HeadroomAnswersTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"63", "64", "65", "66", "67", "128"})
+    void shouldFindSpaceForNewDataOnAnyNumberOfNodes(final int nodes) {
+        try (MoveFixture fleet = new MoveFixture(new Limits(128, 16, 2, 128, 2, 256, 256, 16), RulesLevel.NEWEST)) {
+            for (int i = 0; i < nodes; i++) {
+                fleet.chunks(30, "r");
+            }
+            fleet.report();
+
+            assertThat(headroom(fleet).newBytes()).isEqualTo(nodes * 65L * EXTENT);
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"3, true", "4, false"})
     void shouldRebuildNothingOnAsManyNodesAsSegmentsThoughTheyDiffer(final int level, final boolean isAnyRebuilt) {
         try (MoveFixture fleet = new MoveFixture(level)) {

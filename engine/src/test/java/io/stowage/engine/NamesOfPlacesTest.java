@@ -2,12 +2,14 @@ package io.stowage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.codecs.CreatePoolEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.state.RulesLevel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Names of zones, racks, nodes and pools hold text that can be shown, and look different where they are. */
@@ -17,6 +19,18 @@ class NamesOfPlacesTest {
     @AfterEach
     void close() {
         fixture.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, OK", "5, MALFORMED"})
+    void shouldRefuseAPoolNameOfSpacesOnly(final int level, final ResultCode result) {
+        try (EngineFixture at = new EngineFixture(level)) {
+            assertThat(at.local.submit(at.local
+                            .begin(new CreatePoolEncoder(), at.operator())
+                            .name("  ")
+                            .encodedLength()))
+                    .isEqualTo(result);
+        }
     }
 
     @ParameterizedTest

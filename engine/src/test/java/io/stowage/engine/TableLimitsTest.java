@@ -58,6 +58,19 @@ class TableLimitsTest {
     }
 
     @Test
+    void shouldNotPlaceTheNodeOfAChunkWithoutSpaceForItsDomains() {
+        try (EngineFixture few = new EngineFixture(new Limits(4, 5, 2, 4, 2, 4, 4, 4))) {
+            for (int node = 1; node <= 3; node++) {
+                few.local.require(few.registerChunk("10.0.0." + node, 10_000));
+            }
+            few.local.require(few.registerNode("10.0.0.1", "n1", "z1", "r1"));
+
+            assertThat(few.registerNode("10.0.0.2", "n2", "z2", "r2")).isEqualTo(ResultCode.BUSY);
+            assertThat(few.registerNode("10.0.0.2", "n2", "", "")).isEqualTo(ResultCode.OK);
+        }
+    }
+
+    @Test
     void shouldRefuseReservationsThatFindNoRow() {
         final Item item = new Item(0);
         item.replace = 1;

@@ -160,8 +160,7 @@ public final class HeadroomMeasure {
         if (widest == 0) {
             return Math.min(USUAL_WIDTH, places);
         }
-        final long placeable = widths.inUse(pool, tier) & ((2L << places) - 1);
-        return placeable == 0 ? 0 : Long.SIZE - 1 - Long.numberOfLeadingZeros(placeable);
+        return widths.widestWithin(pool, tier, places);
     }
 
     private long left(final int pool, final int tier, final int width) {

@@ -25,6 +25,11 @@ public final class Names {
         return buffer.getByte(offset) == 0;
     }
 
+    /** Whether a name is empty once it is trimmed. */
+    public static boolean isBlank(final DirectBuffer buffer, final int offset) {
+        return skipBlanks(buffer, offset, 0) == end(buffer, offset);
+    }
+
     public static boolean equal(final DirectBuffer a, final int aOffset, final DirectBuffer b, final int bOffset) {
         for (int i = 0; i < LENGTH; i += Long.BYTES) {
             if (a.getLong(aOffset + i) != b.getLong(bOffset + i)) {

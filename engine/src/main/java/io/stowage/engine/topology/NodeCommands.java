@@ -104,6 +104,10 @@ public final class NodeCommands {
         } else if (!isLookalike(command)) {
             if (known == RowTable.NONE) {
                 create(command, ipHigh, ipLow);
+            } else if (cluster.level() >= RulesLevel.V0_5
+                    && !topology.standsAt(known, names)
+                    && !topology.hasRoomForPlace()) {
+                replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, 0, 0);
             } else {
                 if (nodes.hasFormerName(known)) {
                     // An operator has named it already.

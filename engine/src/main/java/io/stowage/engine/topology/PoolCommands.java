@@ -46,6 +46,7 @@ public final class PoolCommands {
         final int name = command.messageOffset() + CreatePoolDecoder.nameEncodingOffset();
         final boolean isTyped = cluster.level() >= RulesLevel.V0_2;
         if (Names.isEmpty(command.buffer(), name)
+                || (cluster.level() >= RulesLevel.V0_5 && Names.isBlank(command.buffer(), name))
                 || !Names.isWellFormed(command.buffer(), name)
                 || (isTyped && !Names.isPrintable(command.buffer(), name))) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_NAME, 0, 0);
