@@ -238,7 +238,7 @@ public final class ResultText {
                         + "); make sure that no second process uses the same sender id";
             case REPORTS_MISSING ->
                 found + " of " + expected
-                        + " extent managers have not reported since the state was started afresh; start them, or"
+                        + " extent managers have not reported since the state was restored or started afresh; start them, or"
                         + " remove those that are gone with stowage em remove";
             case NOT_EMPTY ->
                 "only an empty state can be started afresh; there are " + found + " chunks and extent managers";

@@ -178,7 +178,7 @@
       <validValue name="REPORT_REFUSED" description="The newest report of an extent manager was refused">2</validValue>
       <validValue name="DATA_LOST" description="An extent manager asked to rebuild a segment of which too few sources are left">3</validValue>
       <validValue name="NODE_NEEDED" description="A node has a poor network, and is not isolated because it cannot be spared">4</validValue>
-      <validValue name="STATE_RESTORED" description="The state is from a backup or copy, and not all have spoken since; expected: chunks whose last keepalive is not after this time, ms, were not heard; found: extent managers that have not reported">5</validValue>
+      <validValue name="STATE_RESTORED" description="The state is from a backup or copy, and not all have spoken since; expected: chunks whose last keepalive is not after this time, ms, were not heard; found: extent managers that have not reported; reason: REPORTS_MISSING while reservations wait for them">5</validValue>
       <validValue name="REPORT_OUTDATED" description="The newest report of an extent manager is the one in the backup or copy; listed as far as the reply has space">6</validValue>
       <validValue name="SERVER_DISK_FULL" description="The disk of the server that answers is nearly full; subject: its member, all bits set for a standalone server; expected: bytes needed, found: bytes free; text: its data directory">7</validValue>
       <validValue name="SECRET_REFUSED" description="The host has refused a client for its secret. Expected: its role; found: how often; text: its address, if known">8</validValue>
@@ -323,7 +323,7 @@
       <validValue name="CHUNK_REMOVED" description="The chunk was removed; register it again">49</validValue>
       <validValue name="NOT_DISCONNECTED" description="Only a chunk that is unresponsive can be declared lost; expected and found: health">51</validValue>
       <validValue name="SESSION_SUPERSEDED" description="The sender speaks over a newer session; expected: the newer session, found: the one used. Two processes may claim one id and incarnation">52</validValue>
-      <validValue name="REPORTS_MISSING" description="The state was started afresh and extent managers still owe a report; expected: extent managers known, found: how many owe one">53</validValue>
+      <validValue name="REPORTS_MISSING" description="The state was started afresh or restored, and extent managers still owe a report; expected: extent managers known, found: how many owe one">53</validValue>
       <validValue name="NOT_EMPTY" description="Only an empty state can be started afresh; found: chunks and extent managers there">54</validValue>
       <validValue name="PREFERS_EXCLUDED" description="The preferred chunk is excluded, or replaced, by the same item; found: the chunk">55</validValue>
       <validValue name="REBUILD_HEADROOM" description="New data would eat what the rebuild of the largest failure domain needs; expected: bytes left for new data, found: bytes of the extent. Add space, or lower REBUILD_HEADROOM">56</validValue>
@@ -405,6 +405,7 @@
       <validValue name="SINK_NORMAL_PPM" sinceVersion="4" description="The same for mode NORMAL, parts per million">36</validValue>
       <validValue name="SINK_FAST_PPM" sinceVersion="4" description="Fill of a pool's PERFORMANCE tier, pinned data included, from which it sinks in mode FAST, parts per million">37</validValue>
       <validValue name="ELEVATE_LOAD_PPM" sinceVersion="4" description="Fill of a pool's PERFORMANCE tier up to which extents are elevated, parts per million">38</validValue>
+      <validValue name="RESTORE_WAIT_MS" sinceVersion="5" description="The longest that reservations wait for space reports after a restore, from when the first extent manager connects, milliseconds">39</validValue>
     </enum>
     <enum name="MemberAction" encodingType="uint8" description="What a member of a cluster is instructed to do">
       <validValue name="HAND_OVER" description="Let another member lead; which one, the others elect">1</validValue>
@@ -1131,6 +1132,21 @@
   <sbe:message name="MemberStatusQuery" id="172" sinceVersion="5" description="Lag, free disk space, flush latency and certificate of each member of the cluster">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
   </sbe:message>
+  <sbe:message name="PlacementCheckQuery" id="178" sinceVersion="5" description="Which prefetched placements of one kind and locality would no longer be granted. Their space must still be reserved or reported">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="segmentBytes" id="2" type="uint64" description="Nominal size of a segment, bytes"/>
+    <field name="pool" id="3" type="uint32" description="Pool id; 0: the default pool"/>
+    <field name="preferZone" id="4" type="uint32" description="Id of the preferred zone; 0 or unknown: none"/>
+    <field name="localNode" id="5" type="uint32" description="Id of the node that should have a segment; 0 or unknown: none"/>
+    <field name="segments" id="6" type="uint8" description="Segments of an extent"/>
+    <field name="tier" id="7" type="Tier" description="Tier"/>
+    <field name="provision" id="8" type="Provision" description="Provision"/>
+    <field name="priority" id="9" type="Priority" description="Priority"/>
+    <group name="chunks" id="10" dimensionType="groupSizeEncoding" description="The chunks of one placement after the other; at most 1,024">
+      <field name="chunk" id="11" type="uint32" description="Chunk id"/>
+    </group>
+  </sbe:message>
+
   <sbe:message name="PrefetchQuery" id="179" sinceVersion="4" description="How many placements of one kind an extent manager may hold in stock. Ask every second while you hold any">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="segmentBytes" id="2" type="uint64" description="Nominal size of a segment, bytes"/>
@@ -1790,9 +1806,17 @@
       <field name="certificateLacksName" id="14" type="BooleanType" description="Whether its certificate is not valid for its host name"/>
     </group>
   </sbe:message>
+  <sbe:message name="PlacementCheckReply" id="278" sinceVersion="5" description="Reply to PlacementCheckQuery">
+    <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
+    <group name="rejected" id="2" dimensionType="groupSizeEncoding" description="The placements to release, in ascending order">
+      <field name="placement" id="3" type="uint16" description="Index of a placement in the query, from 0"/>
+    </group>
+  </sbe:message>
+
   <sbe:message name="PrefetchReply" id="279" sinceVersion="4" description="Reply to PrefetchQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
     <field name="extents" id="2" type="uint64" description="Refill the stock up to this many, and release what exceeds it by half. 0: the pool is nearly full, a request is waiting for the space, or no such extent can be placed"/>
+    <field name="fingerprint" id="3" type="uint32" presence="optional" sinceVersion="5" description="Hash of the conditions that decide a PlacementCheckQuery for this kind: check the stock again when it changes. 0 or absent: no check is available"/>
   </sbe:message>
 
   <!-- Events: pushed to sessions that they concern -->

@@ -93,8 +93,17 @@ class RestoreTest {
         assertThat(health(server))
                 .contains(
                         "WARN STATE_RESTORED", "1 extent manager has not reported and 3 chunks have sent no keepalive")
-                .contains("extent manager 7", "chunk 2 (n2:10201)")
+                .contains("extent manager 7", "chunk 2 (n2:10201)", "allocations and rebuilds wait")
                 .doesNotContain("extent manager 8");
+
+        script(server, """
+                {"command":"setConfig","key":"RESTORE_WAIT_MS","value":1000}
+                {"expect":{"result":"OK"}}
+                """);
+        assertThat(server.run("alloc", "--connect", "ipc").err())
+                .contains("waiting for the extent managers' reports")
+                .doesNotContain("have not reported");
+        assertThat(health(server)).contains("space is granted on outdated totals");
 
         script(server, """
                 {"command":"reportSpace","em":7,"incarnation":1,"version":2,"rows":[\

@@ -31,6 +31,9 @@ final class Allocations {
     /** For so long a refusal is not believed that may pass, though the server cannot tell. */
     private static final long DOUBT_NS = TimeUnit.SECONDS.toNanos(30);
 
+    /** After so long without a grant, a placement in either tier is better than waiting. */
+    private static final long OVERDUE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private static final class Wish {
         final long id;
         final ExtentPolicy policy;
@@ -45,6 +48,8 @@ final class Allocations {
         /** Whether waiting would help in the PERFORMANCE tier. */
         boolean mayWaitForFirst;
 
+        boolean isOverdue;
+
         Wish(final long id, final ExtentPolicy policy) {
             this.id = id;
             this.policy = policy;
@@ -53,6 +58,12 @@ final class Allocations {
         ExtentKind kind() {
             return Objects.requireNonNull(
                     isFallingBack || policy.performance() == null ? policy.capacity() : policy.performance());
+        }
+
+        /** The kind of the tier that it is not asking for, if its policy has two. */
+        @Nullable
+        ExtentKind otherKind() {
+            return isFallingBack || policy.performance() == null ? policy.performance() : policy.capacity();
         }
 
         boolean mayFallBack() {
@@ -67,6 +78,7 @@ final class Allocations {
     private final ReserveRequest request = new ReserveRequest();
     private final Map<Long, Wish> wishes = new HashMap<>();
     private final Agenda<Wish> due = new Agenda<>();
+    private final Agenda<Wish> overdue = new Agenda<>();
     private final Map<Long, Wish> asked = new HashMap<>();
 
     /** What follows from a reply waits for the end of the poll: the application's code may call the keeper. */
@@ -74,6 +86,9 @@ final class Allocations {
 
     private @Nullable StowageException stopped;
     private long nowNs;
+
+    /** When the server last granted or refused an item. */
+    private @Nullable Long repliedAtNs;
 
     /** When a reply was last found lost. */
     private @Nullable Long lostAtNs;
@@ -101,6 +116,7 @@ final class Allocations {
             if (isHit) {
                 return wish.result;
             }
+            overdue.add(wish, timeNs + OVERDUE_NS);
         }
         wishes.put(id, wish);
         due.add(wish, timeNs);
@@ -111,8 +127,9 @@ final class Allocations {
     private boolean takeFromStock(final Wish wish) {
         try {
             Extent extent = prefetcher.take(wish.id, wish.kind(), wish.policy);
-            if (extent == null && wish.mayFallBack() && !prefetcher.isConnected()) {
-                extent = prefetcher.take(wish.id, Objects.requireNonNull(wish.policy.capacity()), wish.policy);
+            final ExtentKind other = wish.otherKind();
+            if (extent == null && other != null && (wish.isOverdue || !prefetcher.isServerResponsive())) {
+                extent = prefetcher.take(wish.id, other, wish.policy);
             }
             if (extent == null) {
                 return false;
@@ -152,7 +169,7 @@ final class Allocations {
 
     int poll(final ExtentProtocol protocol, final long timeNs) {
         nowNs = timeNs;
-        int work = answer();
+        int work = answer() + serveOverdue();
         for (Wish wish; work < WISHES_PER_POLL && (wish = due.next(nowNs)) != null; work++) {
             final Extent extent;
             try {
@@ -172,6 +189,26 @@ final class Allocations {
             } else if (!ask(protocol, wish)) {
                 due.add(wish, nowNs + SOON_NS);
                 break;
+            }
+        }
+        return work;
+    }
+
+    /** Also serves those whose request is in flight. A grant that arrives later is released. */
+    private int serveOverdue() {
+        int work = 0;
+        for (Wish wish; work < WISHES_PER_POLL / 2 && (wish = overdue.next(nowNs)) != null; work++) {
+            if (wish.result.isDone() || !wish.equals(wishes.get(wish.id)) || books.extent(wish.id) != null) {
+                continue;
+            }
+            wish.isOverdue = true;
+            if (repliedAtNs == null || nowNs - repliedAtNs >= OVERDUE_NS) {
+                prefetcher.onOverdue();
+            }
+            if (takeFromStock(wish)) {
+                wishes.remove(wish.id, wish);
+            } else {
+                overdue.add(wish, nowNs + OVERDUE_NS);
             }
         }
         return work;
@@ -235,6 +272,7 @@ final class Allocations {
 
     ReserveAction onReserved(
             final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
+        repliedAtNs = nowNs;
         final Wish wish = asked.remove(correlationId);
         if (wish == null || wish.result.isDone()) {
             askAgain(wish, 0);

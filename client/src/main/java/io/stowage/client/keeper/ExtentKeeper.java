@@ -6,6 +6,7 @@ import io.stowage.client.StowageException;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ExtentState;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -140,6 +141,19 @@ public final class ExtentKeeper implements AutoCloseable {
         keeper.prefetch(requireKind(policy), clock.nanoTime());
     }
 
+    /**
+     * Keeps a stock that covers an outage of the server, however long the policy stays unused. The {@link Context#prefetch limits} and the server's allowance
+     * still apply; {@link #stocks()} shows whether they suffice. Replaces an earlier request for an equal policy.
+     *
+     * @param policy the policy of the extents to come.
+     * @param extentsPerSecond the peak allocation rate of all volumes with this policy; 0 withdraws the request.
+     * @param outage the length of the outage.
+     * @throws IllegalArgumentException if the policy names no kind, or the rate or length is negative.
+     */
+    public void prefetch(final ExtentPolicy policy, final double extentsPerSecond, final Duration outage) {
+        keeper.prefetch(requireKind(policy), Stock.covering(extentsPerSecond, outage), clock.nanoTime());
+    }
+
     private static ExtentPolicy requireKind(final ExtentPolicy policy) {
         if (policy.performance() == null && policy.capacity() == null) {
             throw new IllegalArgumentException("a new extent needs a kind, but the policy names none");
@@ -256,6 +270,11 @@ public final class ExtentKeeper implements AutoCloseable {
     /** {@return the size of the stock of prefetched placements, and how often it has helped} */
     public PrefetchStatus prefetchStatus() {
         return keeper.prefetchStatus();
+    }
+
+    /** {@return the size and target of each stock of prefetched placements} */
+    public List<StockStatus> stocks() {
+        return keeper.stocks();
     }
 
     /** {@return counts of conversions and local replicas} */

@@ -12,6 +12,7 @@ import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.LeaseOwnerReplyDecoder;
 import io.stowage.codecs.MigrateStrategy;
+import io.stowage.codecs.PlacementCheckReplyDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
@@ -149,6 +150,14 @@ final class Keeper implements ExtentListener {
         prefetcher.warmUp(policy, nowNs);
     }
 
+    void prefetch(final ExtentPolicy policy, final int extents, final long nowNs) {
+        prefetcher.keepAtLeast(policy, extents, nowNs);
+    }
+
+    List<StockStatus> stocks() {
+        return prefetcher.stocks();
+    }
+
     PrefetchStatus prefetchStatus() {
         return prefetcher.status();
     }
@@ -266,8 +275,14 @@ final class Keeper implements ExtentListener {
     }
 
     @Override
-    public void onPrefetchAllowance(final long correlationId, final long extents) {
-        prefetcher.onAllowance(correlationId, extents);
+    public void onPrefetchAllowance(final long correlationId, final long extents, final long fingerprint) {
+        prefetcher.onAllowance(correlationId, extents, fingerprint);
+    }
+
+    @Override
+    public void onPlacementsChecked(
+            final long correlationId, final PlacementCheckReplyDecoder.RejectedDecoder rejected) {
+        prefetcher.onChecked(correlationId, rejected);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.stowage.client.keeper;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -12,12 +13,53 @@ final class Placements {
     private int start;
     private int end;
 
+    /** The sequence number of the oldest placement. Removing others than the oldest renumbers those behind them. */
+    private long head;
+
     Placements(final int width) {
         this.width = width;
     }
 
     int size() {
         return (end - start) / width;
+    }
+
+    long head() {
+        return head;
+    }
+
+    /** The sequence number of the next placement to be added. */
+    long tail() {
+        return head + size();
+    }
+
+    /** The chunks of the placements from a sequence number on. */
+    int[] copy(final long from, final int count) {
+        final int at = start + (int) (from - head) * width;
+        return Arrays.copyOfRange(chunks, at, at + count * width);
+    }
+
+    /**
+     * Removes placements, unless they have been taken since, and passes each to a consumer.
+     *
+     * @param offsets their sequence numbers, less {@code from}.
+     */
+    void remove(final long from, final BitSet offsets, final Consumer<int[]> removed) {
+        final long first = Math.max(from, head);
+        int at = start + (int) (first - head) * width;
+        int kept = at;
+        for (long offset = first - from; offset < offsets.length(); offset++, at += width) {
+            if (offsets.get((int) offset)) {
+                removed.accept(Arrays.copyOfRange(chunks, at, at + width));
+            } else {
+                System.arraycopy(chunks, at, chunks, kept, width);
+                kept += width;
+            }
+        }
+        if (kept < at) {
+            System.arraycopy(chunks, at, chunks, kept, end - at);
+            end -= at - kept;
+        }
     }
 
     boolean isEmpty() {
@@ -45,12 +87,13 @@ final class Placements {
     }
 
     void removeFirst() {
+        head++;
         start += width;
     }
 
     /** Removes so many of the oldest placements, and passes each to a consumer. */
     void removeFirst(final int count, final Consumer<int[]> removed) {
-        for (int i = 0; i < count; i++, start += width) {
+        for (int i = 0; i < count; i++, removeFirst()) {
             removed.accept(Arrays.copyOfRange(chunks, start, start + width));
         }
     }

@@ -4,6 +4,7 @@ import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentState;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.ReserveRequest;
+import io.stowage.codecs.PlacementCheckReplyDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
@@ -21,11 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the {@link Stock}s of prefetched placements filled and valid, and the ledger in step with them. Without a session it only hands placements out. See
- * decision 0031.
+ * decisions 0031 and 0040.
  */
 final class Prefetcher {
     private static final int MAX_STOCKS = 1_024;
     private static final int MAX_REFILLS_IN_FLIGHT = 4;
+    private static final int MAX_CHECKS_IN_FLIGHT = 16;
 
     /** The engine decides nothing else while it places a refill. */
     private static final int SEGMENTS_PER_REFILL = 1_536;
@@ -59,6 +61,16 @@ final class Prefetcher {
     private @Nullable Stock lastFound;
 
     private boolean isConnected;
+
+    /** An allocation is overdue, and no allowance has arrived since. */
+    private boolean isServerSlow;
+
+    /** False below feature level 5. */
+    private boolean serverChecksPlacements;
+
+    /** The stocks take turns, because only a few checks are in flight at once. */
+    private int nextToCheck;
+
     private boolean isPlanDue;
     private long plannedAtNs;
     private long nowNs;
@@ -91,8 +103,16 @@ final class Prefetcher {
     }
 
     /** As of the last poll. */
-    boolean isConnected() {
-        return isConnected;
+    boolean isServerResponsive() {
+        return isConnected && !isServerSlow;
+    }
+
+    void onOverdue() {
+        isServerSlow = true;
+    }
+
+    List<StockStatus> stocks() {
+        return stocks.values().stream().map(stock -> stock.status(nowNs)).toList();
     }
 
     PrefetchStatus status() {
@@ -139,21 +159,53 @@ final class Prefetcher {
         onDemand(kind, policy, 1, nowNs);
     }
 
-    void warmUp(final ExtentPolicy policy, final long timeNs) {
+    /** Returns the stock of the policy's first kind; null if there can be none. */
+    @Nullable
+    Stock warmUp(final ExtentPolicy policy, final long timeNs) {
         final ExtentKind first = policy.performance() == null ? policy.capacity() : policy.performance();
-        onDemand(Objects.requireNonNull(first), policy, 0, timeNs);
         isPlanDue = true;
+        return onDemand(Objects.requireNonNull(first), policy, 0, timeNs);
     }
 
-    private void onDemand(final ExtentKind kind, final ExtentPolicy policy, final int extents, final long timeNs) {
-        final Stock.Key key = Stock.Key.of(kind, policy);
+    void keepAtLeast(final ExtentPolicy policy, final int extents, final long timeNs) {
+        final Stock stock = warmUp(policy, timeNs);
+        if (stock != null) {
+            stock.minimum(policy, extents);
+        }
+    }
+
+    private @Nullable Stock onDemand(
+            final ExtentKind kind, final ExtentPolicy policy, final int extents, final long timeNs) {
+        final Stock stock = findOrAdd(Stock.Key.of(kind, policy), timeNs);
+        if (stock != null) {
+            stock.onDemand(extents, timeNs);
+            if (kind.tier() == Tier.PERFORMANCE && policy.capacity() != null) {
+                stock.fallbacks.add(Stock.Key.of(policy.capacity(), policy));
+            }
+        }
+        return stock;
+    }
+
+    private @Nullable Stock findOrAdd(final Stock.Key key, final long timeNs) {
         Stock stock = find(key);
         if (stock == null && isEnabled() && stocks.size() < MAX_STOCKS) {
             stock = new Stock(key, timeNs);
             stocks.put(key, stock);
         }
-        if (stock != null) {
-            stock.onDemand(extents, timeNs);
+        return stock;
+    }
+
+    /** What the PERFORMANCE tier cannot provide for a tiered policy is stocked in the CAPACITY tier. */
+    private void planFallbacks(final List<Stock> all) {
+        all.forEach(stock -> stock.substituted = 0);
+        for (final Stock stock : all) {
+            for (final Stock.Key key : stock.fallbacks) {
+                final long shortfall = targets.shortfall(stock, nowNs);
+                final Stock fallback = shortfall == 0 ? null : findOrAdd(key, nowNs);
+                if (fallback != null) {
+                    fallback.substituted += shortfall;
+                }
+            }
         }
     }
 
@@ -169,6 +221,10 @@ final class Prefetcher {
 
     int poll(final ExtentProtocol protocol, final long timeNs) {
         nowNs = timeNs;
+        if (isConnected && protocol.state() != ExtentState.READY) {
+            targets.onDisconnected(nowNs);
+            stocks.values().forEach(stock -> stock.check.reset());
+        }
         isConnected = protocol.state() == ExtentState.READY;
         rejected.forEach(Runnable::run);
         rejected.clear();
@@ -180,12 +236,14 @@ final class Prefetcher {
         }
         isPlanDue = false;
         plannedAtNs = nowNs;
+        final List<Stock> all = List.copyOf(stocks.values());
+        planFallbacks(all);
         targets.update(protocol, stocks.values(), nowNs);
         stocks.values().forEach(stock -> release(stock, stock.surplus()));
         stocks.values().removeIf(stock -> stock.wanted(nowNs) == 0 && stock.requested == 0);
         lastFound = null;
         requestReport();
-        return refill(protocol);
+        return refill(protocol) + check(protocol, all);
     }
 
     private void requestReport() {
@@ -251,8 +309,16 @@ final class Prefetcher {
                 Math.max(Stock.BATCH, SEGMENTS_PER_REFILL / stock.key.kind().segments()));
     }
 
-    void onAllowance(final long correlationId, final long extents) {
-        targets.onAllowance(correlationId, extents);
+    void onAllowance(final long correlationId, final long extents, final long fingerprint) {
+        final ExtentKind kind = targets.onAllowance(correlationId, extents);
+        for (final Stock stock : stocks.values()) {
+            if (stock.key.kind().equals(kind)) {
+                stock.check.onFingerprint(fingerprint);
+            }
+        }
+        // A kind that cannot be granted has no fingerprint at any level.
+        serverChecksPlacements = fingerprint != 0 || (serverChecksPlacements && extents == 0);
+        isServerSlow = false;
         isPlanDue = true;
     }
 
@@ -314,11 +380,31 @@ final class Prefetcher {
     // Drops
     // ----------------------------------------------------------------------------------------------------
 
+    private int check(final ExtentProtocol protocol, final List<Stock> all) {
+        final long free = MAX_CHECKS_IN_FLIGHT
+                - all.stream().filter(stock -> stock.check.isInFlight(nowNs)).count();
+        int sent = 0;
+        for (int i = 0; i < all.size() && sent < free; i++) {
+            nextToCheck = (nextToCheck + 1) % all.size();
+            sent += all.get(nextToCheck).check.send(protocol, nowNs) ? 1 : 0;
+        }
+        return sent;
+    }
+
+    void onChecked(final long correlationId, final PlacementCheckReplyDecoder.RejectedDecoder indexes) {
+        for (final Stock stock : stocks.values()) {
+            if (stock.check.awaits(correlationId)) {
+                stock.check.onReply(indexes, placement -> drop(stock, placement));
+                isPlanDue = true;
+            }
+        }
+    }
+
     void onTopology(final long version) {
-        if (version != topologyVersion) {
-            topologyVersion = version;
+        if (version != topologyVersion && !serverChecksPlacements) {
             dropAll();
         }
+        topologyVersion = version;
     }
 
     void dropAll() {
@@ -357,10 +443,15 @@ final class Prefetcher {
         }
     }
 
+    /** Does not wait for the server's check: a stop check is answered right after this, and older servers check nothing. */
     private void dropUnusable() {
         for (final Stock stock : stocks.values()) {
             final Tier tier = stock.key.kind().tier();
+            final int before = stock.placements.size();
             stock.placements.removeIf(chunk -> !chunks.isOpen(chunk, tier), placement -> drop(stock, placement));
+            if (stock.placements.size() < before) {
+                stock.check.reset();
+            }
         }
     }
 

@@ -1,5 +1,10 @@
 package io.stowage.client.keeper;
 
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** The prefetched placements of one extent kind and locality, and the demand for them. */
@@ -20,6 +25,18 @@ final class Stock {
     final Key key;
 
     final Placements placements;
+    final StockCheck check;
+
+    /** The CAPACITY stocks of the tiered policies that use this one. */
+    final Set<Key> fallbacks = new LinkedHashSet<>();
+
+    /** What it holds in place of PERFORMANCE stocks that cannot be filled. */
+    long substituted;
+
+    /** The extents that the application wants to have in stock at all times, by policy and in total. */
+    private final Map<ExtentPolicy, Integer> minimums = new HashMap<>();
+
+    private long minimum;
 
     /** Its share of the limits. */
     int target;
@@ -37,8 +54,9 @@ final class Stock {
     Stock(final Key key, final long nowNs) {
         this.key = key;
         placements = new Placements(key.kind.segments());
+        check = new StockCheck(key, placements);
         refillFromNs = nowNs;
-        usedAtNs = nowNs;
+        usedAtNs = nowNs - IDLE_NS;
         windowFromNs = nowNs;
     }
 
@@ -52,14 +70,40 @@ final class Stock {
         inWindow += extents;
     }
 
-    /** The size that the recent demand calls for; 0 once it has been idle for long. */
+    /** The number of extents that are allocated during an outage. */
+    static int covering(final double extentsPerSecond, final Duration outage) {
+        if (!Double.isFinite(extentsPerSecond) || extentsPerSecond < 0 || outage.isNegative()) {
+            throw new IllegalArgumentException("the rate and the outage must be finite and not negative, found "
+                    + extentsPerSecond + " extents per second and " + outage);
+        }
+        return (int) Math.ceil(extentsPerSecond * TimeUnit.MILLISECONDS.convert(outage) / 1_000);
+    }
+
+    void minimum(final ExtentPolicy policy, final int extents) {
+        final Integer before = extents == 0 ? minimums.remove(policy) : minimums.put(policy, extents);
+        minimum += extents - (before == null ? 0 : before);
+    }
+
+    /** What its fallbacks must hold if it gets only so many placements. Each of the two may be a batch below its target. */
+    long shortfall(final long obtainable, final long nowNs) {
+        final long lacking = Math.max(0, wanted(nowNs) - obtainable);
+        return lacking > 0 && minimum > 0 ? lacking + BATCH : lacking;
+    }
+
+    StockStatus status(final long nowNs) {
+        return new StockStatus(key.kind, key.node, key.zone, placements.size(), target, wanted(nowNs));
+    }
+
+    /** The size that recent demand and the application call for; 0 if neither needs it any more. */
     long wanted(final long nowNs) {
         if (nowNs - windowFromNs >= WINDOW_NS) {
             windowFromNs = nowNs;
             inLastWindow = inWindow;
             inWindow = 0;
         }
-        return nowNs - usedAtNs >= IDLE_NS ? 0 : Math.max(BATCH, 2 * Math.max(inWindow, inLastWindow));
+        final long demand = nowNs - usedAtNs >= IDLE_NS ? 0 : Math.max(BATCH, 2 * Math.max(inWindow, inLastWindow));
+        // A refill waits until a batch is missing.
+        return Math.max(demand, substituted + (minimum == 0 ? 0 : minimum + BATCH));
     }
 
     /** How many placements to request; 0 until a batch is missing. */

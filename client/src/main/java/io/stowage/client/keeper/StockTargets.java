@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Sizes the stocks: by their demand, within the server's allowance for each kind, and within the configured limits for all together. */
 final class StockTargets {
@@ -14,6 +15,7 @@ final class StockTargets {
 
     private static final class Allowance {
         private long extents;
+        private boolean isKnown;
         private long wanted;
         private long awaited = NONE;
         private long askAtNs;
@@ -30,14 +32,38 @@ final class StockTargets {
         this.settings = settings;
     }
 
-    void onAllowance(final long correlationId, final long extents) {
-        for (final Allowance allowance : allowances.values()) {
+    /** Returns the kind that the query was for; null if the reply is no longer awaited. */
+    @Nullable
+    ExtentKind onAllowance(final long correlationId, final long extents) {
+        for (final Map.Entry<ExtentKind, Allowance> entry : allowances.entrySet()) {
+            final Allowance allowance = entry.getValue();
             if (allowance.awaited == correlationId) {
                 allowance.awaited = NONE;
+                allowance.isKnown = true;
                 allowance.extents = extents;
                 allowance.askAtNs += QUERY_INTERVAL_NS - QUERY_TIMEOUT_NS;
+                return entry.getKey();
             }
         }
+        return null;
+    }
+
+    /** Queries in flight are lost, and are repeated as soon as there is a session. */
+    void onDisconnected(final long nowNs) {
+        for (final Allowance allowance : allowances.values()) {
+            allowance.awaited = NONE;
+            allowance.askAtNs = nowNs;
+        }
+    }
+
+    /** How many of the placements that a stock wants the server withholds. */
+    long shortfall(final Stock stock, final long nowNs) {
+        final Allowance allowance = allowances.get(stock.key.kind());
+        if (allowance == null || !allowance.isKnown) {
+            return 0;
+        }
+        return stock.shortfall(
+                nowNs - stock.refillFromNs < 0 ? stock.placements.size() : Math.round(allowed(stock, nowNs)), nowNs);
     }
 
     /** Nothing is allowed until the server has answered a new query. */

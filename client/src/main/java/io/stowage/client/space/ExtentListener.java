@@ -4,6 +4,7 @@ import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.LeaseOwnerReplyDecoder;
 import io.stowage.codecs.MigrateStrategy;
+import io.stowage.codecs.PlacementCheckReplyDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
@@ -143,6 +144,26 @@ public interface ExtentListener {
      * @param extents       refill the stock up to this many, and release what exceeds it by half.
      */
     default void onPrefetchAllowance(final long correlationId, final long extents) {}
+
+    /**
+     * Answers {@link ExtentProtocol#queryPrefetch}. By default, it calls {@link #onPrefetchAllowance(long, long)}.
+     *
+     * @param correlationId of the query.
+     * @param extents the allowance.
+     * @param fingerprint when it changes, {@link ExtentProtocol#checkPlacements check} the stock of this kind again; 0 if the server cannot check it.
+     */
+    default void onPrefetchAllowance(final long correlationId, final long extents, final long fingerprint) {
+        onPrefetchAllowance(correlationId, extents);
+    }
+
+    /**
+     * Answers {@link ExtentProtocol#checkPlacements}.
+     *
+     * @param correlationId of the query.
+     * @param rejected the indexes of the placements to release; valid only during the call.
+     */
+    default void onPlacementsChecked(
+            final long correlationId, final PlacementCheckReplyDecoder.RejectedDecoder rejected) {}
 
     /** The server may no longer know what it has granted: its state was lost or restored, or this extent manager was removed. Drop all prefetched placements. */
     default void onReservationsLost() {}

@@ -591,6 +591,26 @@ public final class ExtentProtocol {
     }
 
     /**
+     * Asks which prefetched placements the server would no longer grant; {@link ExtentListener#onPlacementsChecked} gets the answer. Needs feature level 5.
+     *
+     * @param kind what they were reserved for.
+     * @param chunks the chunk ids of one placement after the other; at most {@link #maxCheckedSegments}.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long checkPlacements(final PlacementKind kind, final int[] chunks) {
+        final FrameSink out = sink;
+        return out == null || connector.state() != ExtentState.READY
+                ? connector.codeWhileNotReady()
+                : queries.checkPlacements(out, kind, chunks);
+    }
+
+    /** {@return the most chunk ids that {@link #checkPlacements} can send in this session} */
+    public int maxCheckedSegments() {
+        final FrameSink out = sink;
+        return out == null ? 0 : Queries.maxCheckedSegments(out.maxFrameLength());
+    }
+
+    /**
      * Asks for a page of chunks; {@link ExtentListener#onEvent} gets the {@code ChunksReply}. Whoever gets no answer asks again.
      *
      * @param after id behind which the page begins; 0: the first.

@@ -6,9 +6,11 @@ import io.stowage.client.frame.OfferCode;
 import io.stowage.codecs.ChunksQueryEncoder;
 import io.stowage.codecs.LeaseOwnerQueryEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.PlacementCheckQueryEncoder;
 import io.stowage.codecs.PoolsQueryEncoder;
 import io.stowage.codecs.PrefetchQueryEncoder;
 import io.stowage.codecs.wire.Blank;
+import io.stowage.codecs.wire.Protocol;
 import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ final class Queries {
     private final ChunksQueryEncoder chunksQuery = new ChunksQueryEncoder();
     private final PoolsQueryEncoder poolsQuery = new PoolsQueryEncoder();
     private final PrefetchQueryEncoder prefetchQuery = new PrefetchQueryEncoder();
+    private final PlacementCheckQueryEncoder checkQuery = new PlacementCheckQueryEncoder();
 
     Queries(final CommandIdentity identity) {
         this.identity = identity;
@@ -69,6 +72,35 @@ final class Queries {
                 .priority(SpaceClass.priority(spaceClass));
         identity.writeTo(prefetchQuery.header(), correlationId);
         return send(out, prefetchQuery.encodedLength(), correlationId);
+    }
+
+    static int maxCheckedSegments(final int frameLength) {
+        final int fixed = MessageHeaderEncoder.ENCODED_LENGTH
+                + PlacementCheckQueryEncoder.BLOCK_LENGTH
+                + PlacementCheckQueryEncoder.ChunksEncoder.sbeHeaderSize();
+        return Math.clamp(
+                (frameLength - fixed) / PlacementCheckQueryEncoder.ChunksEncoder.sbeBlockLength(),
+                0,
+                Protocol.MAX_CHECKED_SEGMENTS);
+    }
+
+    long checkPlacements(final FrameSink out, final PlacementKind kind, final int[] chunks) {
+        final long correlationId = identity.nextCorrelationId();
+        Blank.message(checkQuery, buffer, messageHeader)
+                .segmentBytes(kind.segmentBytes())
+                .pool(kind.pool())
+                .preferZone(kind.preferredZone())
+                .localNode(kind.localNode())
+                .segments((short) kind.segments())
+                .tier(SpaceClass.tier(kind.spaceClass()))
+                .provision(SpaceClass.provision(kind.spaceClass()))
+                .priority(SpaceClass.priority(kind.spaceClass()));
+        identity.writeTo(checkQuery.header(), correlationId);
+        final PlacementCheckQueryEncoder.ChunksEncoder rows = checkQuery.chunksCount(chunks.length);
+        for (final int chunk : chunks) {
+            rows.next().chunk(chunk);
+        }
+        return send(out, checkQuery.encodedLength(), correlationId);
     }
 
     private long send(final FrameSink out, final int encodedLength, final long correlationId) {

@@ -13,6 +13,7 @@ import io.stowage.codecs.EmHeartbeatReplyDecoder;
 import io.stowage.codecs.LeaseOwnerHintDecoder;
 import io.stowage.codecs.LeaseOwnerReplyDecoder;
 import io.stowage.codecs.ModeChangedDecoder;
+import io.stowage.codecs.PlacementCheckReplyDecoder;
 import io.stowage.codecs.PoolsReplyDecoder;
 import io.stowage.codecs.PrefetchReplyDecoder;
 import io.stowage.codecs.Reason;
@@ -61,6 +62,7 @@ final class ReplyAdapter {
     private final SafetyChangedDecoder safetyChanged = new SafetyChangedDecoder();
     private final PoolsReplyDecoder pools = new PoolsReplyDecoder();
     private final PrefetchReplyDecoder prefetch = new PrefetchReplyDecoder();
+    private final PlacementCheckReplyDecoder checked = new PlacementCheckReplyDecoder();
     private long unmatched;
 
     ReplyAdapter(
@@ -144,7 +146,16 @@ final class ReplyAdapter {
                 return true;
             case PrefetchReplyDecoder.TEMPLATE_ID:
                 prefetch.wrapAndApplyHeader(frame, offset, reader.header());
-                listener.onPrefetchAllowance(prefetch.header().correlationId(), prefetch.extents());
+                listener.onPrefetchAllowance(
+                        prefetch.header().correlationId(),
+                        prefetch.extents(),
+                        prefetch.fingerprint() == PrefetchReplyDecoder.fingerprintNullValue()
+                                ? 0
+                                : prefetch.fingerprint());
+                return true;
+            case PlacementCheckReplyDecoder.TEMPLATE_ID:
+                checked.wrapAndApplyHeader(frame, offset, reader.header());
+                listener.onPlacementsChecked(checked.header().correlationId(), checked.rejected());
                 return true;
             default:
                 onEvent(frame, offset, length);

@@ -268,12 +268,13 @@ class KeeperPrefetchTest {
     @Test
     void shouldReplaceTheStockWhenTheTopologyChanges() {
         startWithStock(REPLICAS);
+        final long wellSpread = prefetchedOn(1) / MIB;
 
         store.moveNode(1, "z", "other");
         store.pass(3_000);
 
-        assertThat(store.keeper.prefetchStatus().dropped()).isEqualTo(64);
-        assertThat(take(64, REPLICAS)).allMatch(extent -> extent.indexOf(1) >= 0);
+        assertThat(store.keeper.prefetchStatus().dropped()).isEqualTo(64 - wellSpread);
+        assertThat(take(stock(), REPLICAS)).hasSizeGreaterThan(32).allMatch(extent -> extent.indexOf(1) >= 0);
     }
 
     @ParameterizedTest

@@ -23,6 +23,9 @@ public final class Protocol {
     /** Most entries of one group of a command; a longer one is refused as malformed. */
     public static final int MAX_GROUP_ENTRIES = 16_384;
 
+    /** The most segments in one {@code PlacementCheckQuery}. */
+    public static final int MAX_CHECKED_SEGMENTS = 1_024;
+
     /** The name of the pool that an allocation means when it names none. */
     public static final String DEFAULT_POOL = "default";
 

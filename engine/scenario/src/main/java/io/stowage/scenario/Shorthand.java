@@ -71,6 +71,7 @@ final class Shorthand {
             "MoveChunk.pool",
             "HoldCapability.capabilities",
             "LeaseOwnerQuery.segments",
+            "PlacementCheckQuery.chunks",
             "EmHeartbeat.unusable.bytes",
             "FreeForAllocation.segmentBytes",
             "FreeForReposition.segmentBytes",

@@ -240,7 +240,7 @@ public final class CommandDispatcher {
         final Repeats repeats = new Repeats(tables);
         freeCommands = new FreeCommands(tables, senders, reservations, repeats, replies);
         deltaCommands = new DeltaCommands(tables, senders, new Deltas(tables, settlement), repeats, replies);
-        reportCommands = new ReportCommands(tables, senders, reports, replies);
+        reportCommands = new ReportCommands(tables, senders, reports, readiness, replies);
         poolCommands.createDefault();
     }
 

@@ -124,6 +124,7 @@ public final class ExtentManagerCommands {
             ems.capabilities(em, ToldCapabilities.counting(command, cluster, capabilities));
         }
         senders.seen(command, em);
+        readiness.onConnect(command.timestampMs());
         replyConnected(command, em);
     }
 

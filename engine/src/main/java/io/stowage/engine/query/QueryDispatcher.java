@@ -13,6 +13,7 @@ import io.stowage.codecs.MemberListQueryDecoder;
 import io.stowage.codecs.MemberStatusQueryDecoder;
 import io.stowage.codecs.MemberStatusReplyEncoder;
 import io.stowage.codecs.NodesQueryDecoder;
+import io.stowage.codecs.PlacementCheckQueryDecoder;
 import io.stowage.codecs.PoolsQueryDecoder;
 import io.stowage.codecs.PrefetchQueryDecoder;
 import io.stowage.codecs.Reason;
@@ -78,7 +79,7 @@ public final class QueryDispatcher {
         leaseOwnerQueries = new LeaseOwnerQueries(tables, replies);
         memberListQueries = new MemberListQueries(replies, tables.members);
         troubleQueries = new TroubleQueries(tables, replies);
-        prefetchQueries = new PrefetchQueries(tables, replies, candidates.prefetch());
+        prefetchQueries = new PrefetchQueries(tables, replies, candidates);
     }
 
     /**
@@ -151,6 +152,7 @@ public final class QueryDispatcher {
             case SpreadQueryDecoder.TEMPLATE_ID -> spreadQueries.spread(query);
             case StopLockQueryDecoder.TEMPLATE_ID -> stopLockQueries.stopLock(query);
             case PrefetchQueryDecoder.TEMPLATE_ID -> prefetchQueries.prefetch(query);
+            case PlacementCheckQueryDecoder.TEMPLATE_ID -> prefetchQueries.checkPlacements(query);
             default -> replies.send(query, ResultCode.CONFLICT, Reason.NOT_AVAILABLE, 0, templateId);
         }
     }

@@ -11,6 +11,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.RestoreWait;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.state.Troubles.Trouble;
@@ -28,6 +29,7 @@ final class TroubleQueries {
     private final NodeTable nodes;
     private final ChunkTable chunks;
     private final ExtentManagerTable ems;
+    private final RestoreWait restoreWait;
     private final TroublesReplyEncoder reply = new TroublesReplyEncoder();
     private final Troubles ofHost = new Troubles();
     private Consumer<Troubles> host = none -> {};
@@ -38,6 +40,7 @@ final class TroubleQueries {
         nodes = tables.nodes;
         chunks = tables.chunks;
         ems = tables.ems;
+        restoreWait = new RestoreWait(tables);
         this.replies = replies;
     }
 
@@ -49,7 +52,7 @@ final class TroubleQueries {
         ofHost.clear();
         host.accept(ofHost);
         if (cluster.restoredAtMs() != 0) {
-            addRestore(ofHost);
+            addRestore(ofHost, query.timestampMs());
         }
         int count = ofHost.count();
         for (int i = 0; i < troubles.count(); i++) {
@@ -71,7 +74,7 @@ final class TroubleQueries {
     }
 
     /** Read from the tables: those who have not spoken since a restore cannot keep telling it. */
-    private void addRestore(final Troubles told) {
+    private void addRestore(final Troubles told, final long nowMs) {
         int outdated = 0;
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em) && ems.isOutdated(em)) {
@@ -85,6 +88,7 @@ final class TroubleQueries {
             final Trouble restore = told.add(TroubleKind.STATE_RESTORED, 0);
             restore.expected = cluster.restoredAtMs();
             restore.found = outdated;
+            restore.reason = restoreWait.awaited(nowMs) > 0 ? Reason.REPORTS_MISSING : Reason.NONE;
         }
     }
 

@@ -8,6 +8,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.RestoreWait;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
@@ -20,6 +21,7 @@ public final class Readiness {
     private final ClusterTable cluster;
     private final ChunkTable chunks;
     private final ExtentManagerTable ems;
+    private final RestoreWait restoreWait;
     private final Replies replies;
     private final StartAfreshDecoder startAfresh = new StartAfreshDecoder();
 
@@ -27,6 +29,7 @@ public final class Readiness {
         cluster = tables.cluster;
         chunks = tables.chunks;
         ems = tables.ems;
+        restoreWait = new RestoreWait(tables);
         this.replies = replies;
     }
 
@@ -52,9 +55,10 @@ public final class Readiness {
         replies.send(command, ResultCode.OK);
     }
 
-    /** An older copy of the state was put back. Space is promised on, but operators are told who has not spoken since. */
+    /** An older copy of the state was put back. Its reports are outdated, and reservations {@link RestoreWait wait} for new ones. */
     public void onRestore(final CommandContext command) {
         cluster.restoredAtMs(command.timestampMs());
+        restoreWait.onRestore();
         for (int em = 0; em < ems.highWater(); em++) {
             // One that has only reserved, as that of 'stowage alloc', may never report.
             if (ems.isUsed(em) && ems.lastVersion(em) != 0) {
@@ -67,6 +71,18 @@ public final class Readiness {
     public void onNew(final int em) {
         if (cluster.reportsOwed() > 0) {
             owes(em);
+        }
+    }
+
+    /** An extent manager has connected. */
+    public void onConnect(final long nowMs) {
+        restoreWait.onContact(nowMs);
+    }
+
+    /** A first report soon after a restore may come from an extent manager that stored its data after the backup. */
+    void onReportBegin(final int em, final long nowMs) {
+        if (ems.lastVersion(em) == 0 && restoreWait.isOpen(nowMs)) {
+            ems.outdated(em, true);
         }
     }
 
@@ -86,7 +102,8 @@ public final class Readiness {
 
     /** Whether a request for space may be looked at: false after a refusal was sent. */
     public boolean accepts(final CommandContext command) {
-        final int owed = cluster.reportsOwed();
+        restoreWait.onContact(command.timestampMs());
+        final int owed = Math.max(cluster.reportsOwed(), restoreWait.awaited(command.timestampMs()));
         if (owed > 0) {
             replies.send(command, ResultCode.NOT_READY, Reason.REPORTS_MISSING, ems.count(), owed);
         }

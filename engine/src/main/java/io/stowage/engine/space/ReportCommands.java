@@ -40,6 +40,7 @@ public final class ReportCommands {
     private final OpenReportTable open;
     private final ReportTurns turns;
     private final Reports reports;
+    private final Readiness readiness;
     private final Troubles troubles;
     private final Replies replies;
     private final ReportSpaceBeginDecoder begin = new ReportSpaceBeginDecoder();
@@ -48,7 +49,11 @@ public final class ReportCommands {
     private final ReportSpaceReplyEncoder reply = new ReportSpaceReplyEncoder();
 
     public ReportCommands(
-            final Tables tables, final ExtentManagers senders, final Reports reports, final Replies replies) {
+            final Tables tables,
+            final ExtentManagers senders,
+            final Reports reports,
+            final Readiness readiness,
+            final Replies replies) {
         troubles = tables.troubles;
         cluster = tables.cluster;
         ems = tables.ems;
@@ -57,6 +62,7 @@ public final class ReportCommands {
         open = tables.openReports;
         this.senders = senders;
         this.reports = reports;
+        this.readiness = readiness;
         turns = new ReportTurns(tables);
         this.replies = replies;
     }
@@ -75,6 +81,7 @@ public final class ReportCommands {
         }
         reports.discard(em);
         open.open(em, version, command.sessionId());
+        readiness.onReportBegin(em, command.timestampMs());
         if (cluster.level() >= RulesLevel.V0_2) {
             turns.begin(command, em);
         }

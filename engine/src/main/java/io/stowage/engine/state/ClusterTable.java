@@ -24,6 +24,7 @@ import io.stowage.engine.table.TableMemory;
  *  from level 3 on:              248 chunks removed so far    256 ids of the last 256 of them
  *                               1280 when the state was last restored from a copy; 0: never
  *  from level 4 on:             1288 topology version that was announced as stable; 0: none
+ *  from level 5 on:             1296 start of the wait for reports after a restore; see RestoreWait
  * </pre>
  *
  * All times are milliseconds of the log's clock, all sums bytes.
@@ -72,11 +73,14 @@ public final class ClusterTable extends RowTable {
     private static final int KEPT_REMOVED_IDS = 256;
     private static final int RESTORED_AT = REMOVED_IDS + KEPT_REMOVED_IDS * Integer.BYTES;
     private static final int STABLE_VERSION = RESTORED_AT + Long.BYTES;
+    private static final int RESTORE_WAIT = STABLE_VERSION + Long.BYTES;
 
     /** A reposition counts as one of so many in the mean. */
     private static final int MEAN_OF = 16;
 
-    private static final int[] ROW_LENGTHS = {REPOSITIONS, REMOVALS, STABLE_VERSION, STABLE_VERSION + Long.BYTES};
+    private static final int[] ROW_LENGTHS = {
+        REPOSITIONS, REMOVALS, STABLE_VERSION, RESTORE_WAIT, RESTORE_WAIT + Long.BYTES
+    };
 
     private final int row;
 
@@ -196,6 +200,14 @@ public final class ClusterTable extends RowTable {
 
     public void restoredAtMs(final long timestampMs) {
         buffer.putLong(row + RESTORED_AT, timestampMs);
+    }
+
+    long restoreWait() {
+        return buffer.getLong(row + RESTORE_WAIT);
+    }
+
+    void restoreWait(final long value) {
+        buffer.putLong(row + RESTORE_WAIT, value);
     }
 
     /** Moves the time of the restore along with the log's clock. */

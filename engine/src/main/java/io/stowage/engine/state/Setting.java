@@ -79,7 +79,9 @@ public enum Setting {
     /** Fill of that tier, pinned data included, from which everything else sinks, parts per million. */
     SINK_FAST_PPM(ConfigKey.SINK_FAST_PPM, 800_000, 0, 1_000_000, RulesLevel.V0_4),
     /** Fill of that tier up to which extents are elevated, parts per million. */
-    ELEVATE_LOAD_PPM(ConfigKey.ELEVATE_LOAD_PPM, 700_000, 0, 1_000_000, RulesLevel.V0_4);
+    ELEVATE_LOAD_PPM(ConfigKey.ELEVATE_LOAD_PPM, 700_000, 0, 1_000_000, RulesLevel.V0_4),
+    /** The longest that reservations wait for space reports after a restore, milliseconds. */
+    RESTORE_WAIT_MS(ConfigKey.RESTORE_WAIT_MS, 60_000, 0, 86_400_000, RulesLevel.V0_5);
 
     private static final Setting[] BY_CODE = byCode();
 

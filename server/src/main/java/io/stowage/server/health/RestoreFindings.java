@@ -15,13 +15,14 @@ final class RestoreFindings {
     static void add(final List<Finding> findings, final Observation seen) {
         for (final TroubleRow trouble : seen.troubles()) {
             if (trouble.kind() == TroubleKind.STATE_RESTORED) {
-                add(findings, seen, trouble.expected(), trouble.found());
+                add(findings, seen, trouble);
             }
         }
     }
 
-    private static void add(
-            final List<Finding> findings, final Observation seen, final long restoredAtMs, final long ems) {
+    private static void add(final List<Finding> findings, final Observation seen, final TroubleRow restore) {
+        final long restoredAtMs = restore.expected();
+        final long ems = restore.found();
         // Lost ones are not waited for, and have a finding of their own.
         final List<ChunkRow> chunks = seen.fleet()
                 .chunks(chunk -> chunk.lastKeepAliveMs() != 0
@@ -46,8 +47,15 @@ final class RestoreFindings {
                 concerns.add(Concern.of("chunk", chunk.chunk(), seen.fleet().name(chunk))));
         findings.add(Finding.of(
                 HealthCode.STATE_RESTORED,
-                "the state is from a backup or copy, and since then " + String.join(" and ", open),
+                "the state is from a backup or copy, and since then " + String.join(" and ", open) + effect(restore),
                 concerns));
+    }
+
+    private static String effect(final TroubleRow restore) {
+        if (restore.reason() == Reason.REPORTS_MISSING) {
+            return "; allocations and rebuilds wait for the reports, for at most RESTORE_WAIT_MS";
+        }
+        return restore.found() > 0 ? "; space is granted on outdated totals" : "";
     }
 
     /** A chunk that the state does not know shows only in the reports that name it. */

@@ -36,6 +36,9 @@ class ReleasedDirectoriesIT {
             {"expect":{"result":"OK"}}
             """;
 
+    /** An unpacked recording is a copy, whose extent managers will never report. */
+    private static final String NO_WAIT = "{\"command\":\"setConfig\",\"key\":\"RESTORE_WAIT_MS\",\"value\":0}\n";
+
     private static final String TAKEN = "{\"command\":\"reservations\",\"em\":5}";
 
     private static final boolean IS_LONG = Boolean.getBoolean("tests.long");
@@ -78,6 +81,9 @@ class ReleasedDirectoriesIT {
                     .isEmpty();
 
             // when
+            if (opening != Opening.HOLD) {
+                servers.run(NO_WAIT);
+            }
             servers.run(MORE);
             acknowledged = servers.ask(recording.questions());
             servers.kill();

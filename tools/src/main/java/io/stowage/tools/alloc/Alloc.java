@@ -7,7 +7,9 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.Funnel;
 import io.stowage.client.space.ReserveRequest;
 import io.stowage.codecs.Purpose;
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
@@ -19,6 +21,8 @@ import io.stowage.tools.cli.Table;
 import io.stowage.tools.connect.ClientCommand;
 import io.stowage.tools.connect.Named;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +42,7 @@ import picocli.CommandLine.ParameterException;
         })
 public final class Alloc extends ClientCommand {
     private static final int SEGMENTS_PER_REQUEST = 16_384;
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** Extents in the table for people. */
     private static final int MAX_SHOWN = 10_000;
@@ -140,6 +145,13 @@ public final class Alloc extends ClientCommand {
             try {
                 allocation = operator.reserve(
                         request(told, poolId, asked), sender.em(), sender.incarnation(), sender.version());
+                if (allocation.outcome().reason() == Reason.REPORTS_MISSING
+                        && reserved.extents().isEmpty()
+                        && operator.emsThatOweReports().isEmpty()) {
+                    awaitReportsAfterRestore(operator);
+                    // From the start, because a report may have raised the space version.
+                    return run(operator);
+                }
                 if (allocation.items().isEmpty()) {
                     allocation.outcome().orThrow();
                 }
@@ -173,6 +185,24 @@ public final class Alloc extends ClientCommand {
         }
         show(reserved, ResultCode.OK, null);
         return ExitCode.OK;
+    }
+
+    /** Unlike the wait after a start with an empty state, this one is bounded. */
+    private void awaitReportsAfterRestore(final BlockingOperator operator) {
+        terminal()
+                .error("the state was restored: waiting for the extent managers' reports, for at most RESTORE_WAIT_MS");
+        terminal().flush();
+        while (isWaitingAfterRestore(operator)) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new ToolException("interrupted; nothing was reserved");
+            }
+            LockSupport.parkNanos(RETRY_NS);
+        }
+    }
+
+    private static boolean isWaitingAfterRestore(final BlockingOperator operator) {
+        return operator.troubles().stream()
+                .anyMatch(row -> row.kind() == TroubleKind.STATE_RESTORED && row.reason() == Reason.REPORTS_MISSING);
     }
 
     private ReserveRequest request(final Resiliency.Told told, final int poolId, final int extents) {

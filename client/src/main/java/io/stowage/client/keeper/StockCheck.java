@@ -1,0 +1,93 @@
+package io.stowage.client.keeper;
+
+import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.PlacementKind;
+import io.stowage.codecs.PlacementCheckReplyDecoder;
+import java.util.BitSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Has the server check the placements of one stock, oldest first: each after its refill, and all when the server's fingerprint changes. */
+final class StockCheck {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long NONE = 0;
+
+    private final Placements placements;
+    private final PlacementKind kind;
+
+    private long fingerprint;
+
+    // The sequence numbers that the current pass has yet to check.
+    private long next;
+    private long end;
+
+    private long awaited = NONE;
+    private int awaitedCount;
+    private long sentAtNs;
+
+    StockCheck(final Stock.Key key, final Placements placements) {
+        this.placements = placements;
+        kind = new PlacementKind(
+                key.kind().pool(),
+                key.kind().spaceClass(),
+                key.kind().segmentBytes(),
+                key.kind().segments(),
+                key.node(),
+                key.zone());
+    }
+
+    /** Starts a pass, unless one is running: restarting it would starve the newer placements while the cluster keeps changing. */
+    void onFingerprint(final long current) {
+        if (current != 0 && remaining() <= 0) {
+            if (current != fingerprint) {
+                next = placements.head();
+            }
+            fingerprint = current;
+            end = placements.tail();
+            awaited = NONE;
+        }
+    }
+
+    /** The placements were renumbered, or the session was lost. The next fingerprint starts a full pass. */
+    void reset() {
+        fingerprint = 0;
+        end = 0;
+        awaited = NONE;
+    }
+
+    private long remaining() {
+        return end - Math.max(next, placements.head());
+    }
+
+    boolean isInFlight(final long nowNs) {
+        return awaited != NONE && nowNs - sentAtNs < TIMEOUT_NS;
+    }
+
+    /** Sends the next query if one is due, and returns whether it did. */
+    boolean send(final ExtentProtocol protocol, final long nowNs) {
+        if (remaining() <= 0 || isInFlight(nowNs)) {
+            return false;
+        }
+        next = Math.max(next, placements.head());
+        awaitedCount = (int) Math.min(remaining(), Math.max(1, protocol.maxCheckedSegments() / kind.segments()));
+        awaited = Math.max(NONE, protocol.checkPlacements(kind, placements.copy(next, awaitedCount)));
+        sentAtNs = nowNs;
+        return awaited != NONE;
+    }
+
+    boolean awaits(final long correlationId) {
+        return awaited == correlationId;
+    }
+
+    /** Removes the rejected placements, and passes each to a consumer. */
+    void onReply(final PlacementCheckReplyDecoder.RejectedDecoder rejected, final Consumer<int[]> removed) {
+        final BitSet offsets = new BitSet();
+        rejected.forEach(row -> offsets.set(row.placement()));
+        final int before = placements.size();
+        placements.remove(next, offsets, removed);
+        final int count = before - placements.size();
+        next += awaitedCount - count;
+        end -= count;
+        awaited = NONE;
+    }
+}

@@ -1,0 +1,223 @@
+package io.stowage.engine.placement;
+
+import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.CandidateView;
+import io.stowage.engine.candidate.ChunkFilter;
+import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.SpaceClass;
+import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
+
+/**
+ * Decides whether a placement whose space is already counted would still be granted. It is rejected if it breaks a hard rule, or if {@link Placement}, given the
+ * other segments, would prefer another chunk for one of them. What placement decides by load and chance is not reviewed. Changes no state.
+ */
+public final class PlacementCheck {
+    private static final long MIXER = 0x9E37_79B9_7F4A_7C15L;
+
+    /** Where the search for a better chunk has ended. */
+    private enum Found {
+        BETTER,
+        ITSELF,
+        NOTHING
+    }
+
+    private final Tables tables;
+    private final ChunkTable chunks;
+    private final SpaceLimits limits;
+    private final CandidateIndex index;
+    private final TopologyOrder order;
+    private final Region whole;
+    private final Region region;
+    private final AllowedRegion allowed;
+    private final Spread spread;
+    private final CriticalNodes critical;
+    private final LocalChunks localChunks;
+    private final Load load;
+
+    private PlacementRequest request = new PlacementRequest();
+    private int tier;
+    private boolean areNodesApart;
+    private int criticalCount;
+    private int localNode;
+    private boolean needsLocalSegment;
+
+    public PlacementCheck(final Tables tables, final CandidateIndex index) {
+        this.tables = tables;
+        this.index = index;
+        chunks = tables.chunks;
+        limits = tables.limits;
+        order = index.order();
+        whole = new Region(tables.cluster, index);
+        region = new Region(tables.cluster, index);
+        allowed = new AllowedRegion(tables, order, whole);
+        spread = new Spread(tables, order, region);
+        critical = new CriticalNodes(tables, index);
+        localChunks = new LocalChunks(tables, index);
+        load = new Load(tables, index);
+    }
+
+    /**
+     * Starts on the placements of one request for new extents.
+     *
+     * @param localNodeId the node that should have a segment; 0 for none.
+     */
+    public void begin(final PlacementRequest asked, final long localNodeId) {
+        request = asked;
+        index.prepare();
+        tier = SpaceClass.tier(asked.spaceClass());
+        areNodesApart = tables.config.value(Setting.MIN_SPREAD) != 0;
+        load.begin(asked);
+        allowed.begin(asked);
+        critical.begin(asked, areNodesApart ? TopologyOrder.NODE : CriticalNodes.CHUNKS);
+        criticalCount = asked.width() > 1 && critical.mayBe() ? critical.find(spread) : 0;
+        localNode = localChunks.node(localNodeId);
+        needsLocalSegment = getsFirstSegment(localChunks.emptiest(asked, localNode));
+    }
+
+    /** A positive hash of what {@link #accepts} depends on, for any zone and node. Looks at every chunk of the pool. */
+    public int fingerprint() {
+        long hash = mix(mix(tables.cluster.topologyVersion(), areNodesApart) + tables.safety.current(), true);
+        for (int position = order.poolStart(request.pool()); position < order.poolEnd(request.pool()); position++) {
+            final int chunk = order.chunk(position);
+            hash = mix(hash + order.id(position), isUsable(chunk));
+            hash = mix(hash, isAboveHighWater(chunk));
+            hash = mix(hash, isCandidate(position, true));
+            hash = mix(hash, isCandidate(position, false));
+            hash = mix(hash, isCritical(position));
+            hash = mix(hash + tables.disks.score(chunk), load.isModerate(chunk));
+        }
+        return Math.max(1, (int) (hash >>> (Integer.SIZE + 1)));
+    }
+
+    private static long mix(final long hash, final boolean bit) {
+        return (Long.rotateLeft(hash, 23) + (bit ? 2 : 1)) * MIXER;
+    }
+
+    /** Takes the chunk row of each segment, or {@link RowTable#NONE} for an unknown chunk. */
+    public boolean accepts(final int[] placement) {
+        boolean hasLocalSegment = false;
+        spread.clear(request.pool(), areNodesApart);
+        for (int i = 0; i < request.width(); i++) {
+            final int chunk = placement[i];
+            if (chunk == RowTable.NONE || !isUsable(chunk) || !spread.isSeparate(chunk)) {
+                return false;
+            }
+            spread.add(chunk);
+            hasLocalSegment |= chunks.node(chunk) == localNode;
+        }
+        for (int i = 0; i < request.width(); i++) {
+            if (hasBetterChunk(placement, i)) {
+                return false;
+            }
+        }
+        return hasLocalSegment || !needsLocalSegment;
+    }
+
+    private boolean isUsable(final int chunk) {
+        return ChunkFilter.beforeSpace(chunks, chunk, request.pool(), tier) == ChunkFilter.NONE
+                && limits.fits(chunk, request.spaceClass(), 0, false);
+    }
+
+    private boolean getsFirstSegment(final int local) {
+        return local != RowTable.NONE
+                && isCandidate(order.position(local), true)
+                && load.isModerate(local)
+                && (criticalCount < request.width() || isCritical(order.position(local)))
+                && (request.width() > 1
+                        || request.preferredZone() == RowTable.NONE
+                        || request.preferredZone() == tables.nodes.zone(localNode));
+    }
+
+    private boolean hasBetterChunk(final int[] placement, final int segment) {
+        final int chunk = placement[segment];
+        if (chunks.node(chunk) == localNode && request.width() > 1 && !isAvoided(chunk) && !isAboveHighWater(chunk)) {
+            // The local segment is placed first, and the others adapt to it.
+            return false;
+        }
+        spread.clear(request.pool(), areNodesApart);
+        for (int i = 0; i < request.width(); i++) {
+            if (i != segment) {
+                spread.add(placement[i]);
+            }
+        }
+        final Found found = searchZones(chunk, true);
+        return (found == Found.NOTHING ? searchZones(chunk, false) : found) == Found.BETTER;
+    }
+
+    private Found searchZones(final int chunk, final boolean belowHighWater) {
+        if (request.preferredZone() != RowTable.NONE) {
+            allowed.confine(allowed.scope(spread, RowTable.NONE));
+            final Found found = searchSteps(chunk, belowHighWater);
+            if (found != Found.NOTHING) {
+                return found;
+            }
+        }
+        allowed.all();
+        return searchSteps(chunk, belowHighWater);
+    }
+
+    /** Follows the steps of the spread, best first, until one has the chunk or an alternative. */
+    private Found searchSteps(final int chunk, final boolean belowHighWater) {
+        final int position = order.position(chunk);
+        final boolean isInGroup = !belowHighWater || !isAboveHighWater(chunk);
+        whole.open(CandidateView.view(request.spaceClass(), false, belowHighWater));
+        spread.first(whole);
+        do {
+            final boolean isOwnStep = isInGroup && region.contains(position);
+            if ((!isOwnStep || isAvoided(chunk))
+                    && hasAlternative(position, belowHighWater, isOwnStep ? tables.disks.score(chunk) : 0)) {
+                return Found.BETTER;
+            }
+            if (isOwnStep) {
+                return Found.ITSELF;
+            }
+        } while (spread.next(whole, TopologyOrder.NODE));
+        return Found.NOTHING;
+    }
+
+    /** A segment on a critical host may only go to a critical host. */
+    private boolean hasAlternative(final int position, final boolean belowHighWater, final int aboveScore) {
+        if (region.weigh() == 0) {
+            return false;
+        }
+        final boolean needsCritical = isCritical(position);
+        for (int at = region.first(); at != RowTable.NONE; at = region.next(at)) {
+            if (isCandidate(at, belowHighWater)
+                    && tables.disks.score(order.chunk(at)) > aboveScore
+                    && (!needsCritical || isCritical(at))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A failing disk loses every draw, and a degraded one is not chosen for being local. */
+    private boolean isAvoided(final int chunk) {
+        return tables.disks.score(chunk) == 0 || (chunks.node(chunk) == localNode && tables.disks.isAiling(chunk));
+    }
+
+    private boolean isAboveHighWater(final int chunk) {
+        return !limits.staysBelowHighWater(chunk, tier, 0);
+    }
+
+    /** The views cover segments up to the size of an extent, and the limits larger ones. */
+    private boolean isCandidate(final int position, final boolean belowHighWater) {
+        final int chunk = order.chunk(position);
+        return index.views().contains(CandidateView.view(request.spaceClass(), false, belowHighWater), position)
+                && limits.fits(chunk, request.spaceClass(), request.segmentBytes(), false)
+                && (!belowHighWater || limits.staysBelowHighWater(chunk, tier, request.segmentBytes()));
+    }
+
+    private boolean isCritical(final int position) {
+        for (int i = 0; i < criticalCount; i++) {
+            if (position >= critical.start(i) && position < critical.end(critical.start(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

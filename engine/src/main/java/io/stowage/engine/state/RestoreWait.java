@@ -1,0 +1,57 @@
+package io.stowage.engine.state;
+
+/**
+ * The period after a restore in which reservations wait for outdated space reports. Its time runs from the first contact of an extent manager, because clients
+ * may find a restored server long after its start, and leaves out Stowage's own downtime. There is no such period below feature level 5.
+ */
+public final class RestoreWait {
+    // Any other stored value is the start time.
+    private static final long NEVER_RESTORED = 0;
+    private static final long NOT_STARTED = -1;
+
+    private final ClusterTable cluster;
+    private final ConfigTable config;
+    private final ExtentManagerTable ems;
+
+    public RestoreWait(final Tables tables) {
+        cluster = tables.cluster;
+        config = tables.config;
+        ems = tables.ems;
+    }
+
+    public void onRestore() {
+        if (cluster.level() >= RulesLevel.V0_5) {
+            cluster.restoreWait(NOT_STARTED);
+        }
+    }
+
+    /** An extent manager connects or asks for space. */
+    public void onContact(final long nowMs) {
+        if (cluster.restoreWait() == NOT_STARTED) {
+            cluster.restoreWait(activeMs(nowMs));
+        }
+    }
+
+    /** Whether the period has yet to end, even if no report is missing. */
+    public boolean isOpen(final long nowMs) {
+        final long start = cluster.restoreWait();
+        return start != NEVER_RESTORED
+                && (start == NOT_STARTED ? 0 : activeMs(nowMs) - start) < config.value(Setting.RESTORE_WAIT_MS);
+    }
+
+    /** The number of extent managers that reservations are waiting for. */
+    public int awaited(final long nowMs) {
+        if (!isOpen(nowMs)) {
+            return 0;
+        }
+        int count = 0;
+        for (int em = 0; em < ems.highWater(); em++) {
+            count += ems.isUsed(em) && ems.isOutdated(em) ? 1 : 0;
+        }
+        return count;
+    }
+
+    private long activeMs(final long nowMs) {
+        return Math.max(1, nowMs - cluster.pausedMs());
+    }
+}

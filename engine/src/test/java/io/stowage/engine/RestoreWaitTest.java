@@ -1,0 +1,128 @@
+package io.stowage.engine;
+
+import static io.stowage.engine.EngineFixture.EXTENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.RaiseChunkIdsEncoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.RepositionKind;
+import io.stowage.codecs.ResultCode;
+import io.stowage.engine.EngineFixture.Row;
+import io.stowage.engine.state.RulesLevel;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** After a restore, reservations wait for the space reports, for a bounded time. */
+class RestoreWaitTest {
+    private EngineFixture fixture = restored(RulesLevel.NEWEST);
+
+    /** Extent managers 1 and 2 have reported before the backup, and 3 has only connected. */
+    private static EngineFixture restored(final int level) {
+        final EngineFixture fixture = new EngineFixture(level);
+        fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
+        fixture.healthyChunk(1, 100 * EXTENT);
+        for (int em = 1; em <= 3; em++) {
+            fixture.connectEm(em, 1);
+        }
+        fixture.report(1, 1);
+        fixture.report(2, 1);
+        restore(fixture);
+        return fixture;
+    }
+
+    private static void restore(final EngineFixture fixture) {
+        final UnsafeBuffer frame =
+                new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RaiseChunkIdsEncoder.BLOCK_LENGTH]);
+        new RaiseChunkIdsEncoder()
+                .wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder())
+                .firstNewChunk(1_000);
+        fixture.local.apply(0, frame, frame.capacity());
+    }
+
+    @AfterEach
+    void close() {
+        fixture.close();
+    }
+
+    private ResultCode reserve() {
+        return fixture.reserve(1, 5, Provision.THICK, 1, 1);
+    }
+
+    private void pass(final int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            fixture.local.tick(1_000);
+        }
+    }
+
+    @Test
+    void shouldGrantNothingUntilAllHaveReported() {
+        fixture.report(1, 2);
+
+        assertThat(reserve()).isEqualTo(ResultCode.NOT_READY);
+        assertThat(fixture.reason()).isEqualTo(Reason.REPORTS_MISSING);
+        assertThat(fixture.commandReply().found()).isEqualTo(1);
+        assertThat(fixture.reposition(1, 5, RepositionKind.RECOVER, Provision.THICK, 9, 1))
+                .isEqualTo(ResultCode.NOT_READY);
+
+        fixture.report(2, 2, new Row(1, Provision.THICK, 94, 94 * EXTENT));
+        assertThat(reserve()).isEqualTo(ResultCode.OK);
+        assertThat(reserve()).isEqualTo(ResultCode.NO_SPACE);
+    }
+
+    @Test
+    void shouldCountTheWaitFromTheFirstConnectionWithoutDowntime() {
+        pass(100);
+        fixture.connectEm(1, 1);
+        pass(30);
+        fixture.local.tick(600_000);
+        fixture.connectEm(1, 1);
+        pass(29);
+        assertThat(reserve()).isEqualTo(ResultCode.NOT_READY);
+
+        pass(1);
+        assertThat(reserve()).isEqualTo(ResultCode.OK);
+
+        restore(fixture);
+        assertThat(reserve()).isEqualTo(ResultCode.NOT_READY);
+        pass(60);
+        assertThat(reserve()).isEqualTo(ResultCode.OK);
+    }
+
+    @Test
+    void shouldLetAnOperatorEndOrExtendTheWait() {
+        fixture.report(1, 2);
+        fixture.setConfig(ConfigKey.RESTORE_WAIT_MS, 0);
+        assertThat(reserve()).isEqualTo(ResultCode.OK);
+
+        pass(100);
+        fixture.setConfig(ConfigKey.RESTORE_WAIT_MS, 200_000);
+        assertThat(reserve()).isEqualTo(ResultCode.NOT_READY);
+
+        fixture.removeEm(2);
+        assertThat(reserve()).isEqualTo(ResultCode.OK);
+    }
+
+    @Test
+    void shouldWaitForAFirstReportThatHasBegun() {
+        fixture.report(1, 2);
+        fixture.report(2, 2);
+        fixture.reportBegin(3, 7);
+        assertThat(reserve()).isEqualTo(ResultCode.NOT_READY);
+
+        fixture.report(3, 8);
+        fixture.reportBegin(3, 9);
+        assertThat(reserve()).isEqualTo(ResultCode.OK);
+    }
+
+    @Test
+    void shouldNotWaitBelowLevel5() {
+        fixture.close();
+        fixture = restored(RulesLevel.V0_4);
+
+        assertThat(reserve()).isEqualTo(ResultCode.OK);
+    }
+}
