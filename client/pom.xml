@@ -80,7 +80,7 @@
             <configuration>
               <compileSourceRoots>
                 <root>${project.build.testSourceDirectory}</root>
-                <root>${project.basedir}/../sim/src/main/java/io/stowage/client</root>
+                <root>${project.basedir}/../sim/src/main/java/io/stowage/sim/store</root>
               </compileSourceRoots>
             </configuration>
           </execution>
@@ -105,6 +105,8 @@
             <exclude>io/stowage/client/chunk/ChunkProtocol.java</exclude>
             <exclude>io/stowage/client/frame/CommandIdentity.java</exclude>
             <exclude>io/stowage/client/frame/Frame*.java</exclude>
+            <exclude>io/stowage/client/keeper/Keeper.java</exclude>
+            <exclude>io/stowage/client/keeper/KeeperSettings.java</exclude>
             <exclude>io/stowage/client/space/FreeRequest.java</exclude>
           </sourceFileExcludes>
           <!-- In legacy mode the plugin passes no source path, and the excluded classes could not be resolved. -->

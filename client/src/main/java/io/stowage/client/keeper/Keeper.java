@@ -24,7 +24,8 @@ import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of an {@link ExtentKeeper}, tied together, without a session or a clock: it hears what the protocol hears, and is polled after it. */
-final class Keeper implements ExtentListener {
+@SuppressWarnings("doclint:missing") // Public only for the simulator; not part of the SDK.
+public final class Keeper implements ExtentListener {
     private static final int CHUNKS_PER_POLL = 16;
 
     private final Parts parts;
@@ -49,7 +50,8 @@ final class Keeper implements ExtentListener {
 
     private long polledAtNs;
 
-    Keeper(final ExtentTable table, final Disks disks, final KeeperSettings settings, final ErrorHandler errors) {
+    public Keeper(
+            final ExtentTable table, final Disks disks, final KeeperSettings settings, final ErrorHandler errors) {
         parts = Parts.of(table, disks, settings, errors);
         books = parts.books();
         chunks = parts.chunks();
@@ -71,12 +73,12 @@ final class Keeper implements ExtentListener {
         repairs.listen(policies::review);
     }
 
-    ExtentLedger ledger() {
+    public ExtentLedger ledger() {
         return books.ledger();
     }
 
     /** Binds it to its protocol, before the first poll. */
-    void attach(final ExtentProtocol protocol) {
+    public void attach(final ExtentProtocol protocol) {
         chunks.follow(protocol.chunkListing());
         books.attach(protocol);
         tiering.attach(protocol);
@@ -86,7 +88,7 @@ final class Keeper implements ExtentListener {
         protocol.repositions().maxRunning(parts.settings().maxCopies);
     }
 
-    int poll(final ExtentProtocol protocol, final long nowNs) {
+    public int poll(final ExtentProtocol protocol, final long nowNs) {
         polledAtNs = nowNs;
         final int work = pollParts(protocol, nowNs);
         calls.reportErrors();
@@ -142,37 +144,37 @@ final class Keeper implements ExtentListener {
     // What the application asks for
     // ----------------------------------------------------------------------------------------------------
 
-    CompletableFuture<Extent> allocate(final long id, final ExtentPolicy policy, final long nowNs) {
+    public CompletableFuture<Extent> allocate(final long id, final ExtentPolicy policy, final long nowNs) {
         return allocations.allocate(id, policy, nowNs);
     }
 
-    void prefetch(final ExtentPolicy policy, final long nowNs) {
+    public void prefetch(final ExtentPolicy policy, final long nowNs) {
         prefetcher.warmUp(policy, nowNs);
     }
 
-    void prefetch(final ExtentPolicy policy, final int extents, final long nowNs) {
+    public void prefetch(final ExtentPolicy policy, final int extents, final long nowNs) {
         prefetcher.keepAtLeast(policy, extents, nowNs);
     }
 
-    List<StockStatus> stocks() {
+    public List<StockStatus> stocks() {
         return prefetcher.stocks();
     }
 
-    PrefetchStatus prefetchStatus() {
+    public PrefetchStatus prefetchStatus() {
         return prefetcher.status();
     }
 
-    void touch(final long id, final long nowNs) {
+    public void touch(final long id, final long nowNs) {
         if (policies.hasPolicies() && tiering.touch(id, nowNs)) {
             policies.review(id);
         }
     }
 
-    void policyChanged(final long id) {
+    public void policyChanged(final long id) {
         policies.review(id);
     }
 
-    CompletableFuture<List<Chunk>> leaseOwners(final ExtentProtocol protocol, final long id, final long nowNs) {
+    public CompletableFuture<List<Chunk>> leaseOwners(final ExtentProtocol protocol, final long id, final long nowNs) {
         try {
             final Extent extent = books.extent(id);
             return extent == null
@@ -184,7 +186,7 @@ final class Keeper implements ExtentListener {
         }
     }
 
-    void delete(final ExtentProtocol protocol, final long id, final long nowNs) throws IOException {
+    public void delete(final ExtentProtocol protocol, final long id, final long nowNs) throws IOException {
         allocations.cancel(id);
         final Extent extent = books.table().extentToChange(id);
         if (extent != null) {
@@ -197,7 +199,7 @@ final class Keeper implements ExtentListener {
         }
     }
 
-    boolean markStale(final long id, final int chunk, final long nowNs) throws IOException {
+    public boolean markStale(final long id, final int chunk, final long nowNs) throws IOException {
         final Extent extent = books.table().extentToChange(id);
         if (extent == null || !extent.isCurrentOn(chunk)) {
             return true;
@@ -211,40 +213,38 @@ final class Keeper implements ExtentListener {
         return true;
     }
 
-    boolean isCopying(final long id) {
+    public boolean isCopying(final long id) {
         return repairs.isCopying(id);
     }
 
-    boolean knowsChunks() {
+    public boolean knowsChunks() {
         return chunks.isKnown();
     }
 
-    @Nullable
-    Chunk chunk(final int id) {
+    public @Nullable Chunk chunk(final int id) {
         return chunks.get(id);
     }
 
-    @Nullable
-    Location location(final int chunk) {
+    public @Nullable Location location(final int chunk) {
         return chunks.location(chunk);
     }
 
-    PolicyStatus policyStatus() {
+    public PolicyStatus policyStatus() {
         return tiering.status(attachments.attached(), attachments.local());
     }
 
-    KeeperStatus status() {
+    public KeeperStatus status() {
         return findings.status();
     }
 
     /** Whether there was a stock, which the next report releases. */
-    boolean releaseStock() {
+    public boolean releaseStock() {
         final boolean hasStock = prefetcher.isUsed();
         prefetcher.dropAll();
         return hasStock;
     }
 
-    void close() {
+    public void close() {
         allocations.stop(new StowageException("the keeper is closed"));
         allocations.answer();
         leaseOwners.close();

@@ -5,19 +5,20 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** The optional values of an {@link ExtentKeeper.Context}, which documents and checks them. */
-final class KeeperSettings {
-    long compareIntervalNs = TimeUnit.MINUTES.toNanos(10);
-    long policyScanIntervalNs = TimeUnit.MINUTES.toNanos(1);
-    long slowIdleNs = TimeUnit.MINUTES.toNanos(60);
-    long normalIdleNs = TimeUnit.MINUTES.toNanos(30);
-    long elevationWindowNs = TimeUnit.MINUTES.toNanos(10);
-    long attachmentDelayNs = TimeUnit.MINUTES.toNanos(10);
-    int maxCopies = 16;
-    int minRedundancy = 1;
-    int maxPrefetchedExtents;
-    long maxPrefetchedBytes;
-    boolean balances = true;
-    Consumer<Chunk> chunkListener = _ -> {};
-    LeaseHintListener leaseHintListener = (_, _) -> {};
-    LongConsumer chunkCapabilityListener = _ -> {};
+@SuppressWarnings("doclint:missing") // Public only for the simulator; not part of the SDK.
+public final class KeeperSettings {
+    public long compareIntervalNs = TimeUnit.MINUTES.toNanos(10);
+    public long policyScanIntervalNs = TimeUnit.MINUTES.toNanos(1);
+    public long slowIdleNs = TimeUnit.MINUTES.toNanos(60);
+    public long normalIdleNs = TimeUnit.MINUTES.toNanos(30);
+    public long elevationWindowNs = TimeUnit.MINUTES.toNanos(10);
+    public long attachmentDelayNs = TimeUnit.MINUTES.toNanos(10);
+    public int maxCopies = 16;
+    public int minRedundancy = 1;
+    public int maxPrefetchedExtents;
+    public long maxPrefetchedBytes;
+    public boolean balances = true;
+    public Consumer<Chunk> chunkListener = _ -> {};
+    public LeaseHintListener leaseHintListener = (_, _) -> {};
+    public LongConsumer chunkCapabilityListener = _ -> {};
 }

@@ -3,9 +3,10 @@ package io.stowage.client.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.BalanceRow;
-import io.stowage.client.keeper.MemoryDisks.Disk;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.ConfigKey;
+import io.stowage.sim.store.MemoryDisks.Disk;
+import io.stowage.sim.store.Store;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Random;

@@ -5,10 +5,13 @@ import static io.stowage.client.keeper.PolicyCluster.FAST;
 import static io.stowage.client.keeper.PolicyCluster.PINNED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.keeper.MemoryDisks.Disk;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
+import io.stowage.sim.store.MemoryDisks;
+import io.stowage.sim.store.MemoryDisks.Disk;
+import io.stowage.sim.store.MemoryTable;
+import io.stowage.sim.store.Store;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.stowage.client.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.ConfigKey;
+import io.stowage.sim.store.Store;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;

@@ -3,6 +3,7 @@ package io.stowage.client.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.StowageException;
+import io.stowage.sim.store.Store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.keeper.PolicyCluster.Change;
 import io.stowage.codecs.BalanceState;
+import io.stowage.sim.store.Store;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -6,6 +6,7 @@ import static io.stowage.client.keeper.PolicyCluster.PINNED;
 import static io.stowage.client.keeper.PolicyCluster.TIERED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.sim.store.Store;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -6,6 +6,7 @@ import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.codecs.Role;
+import io.stowage.sim.store.Store;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

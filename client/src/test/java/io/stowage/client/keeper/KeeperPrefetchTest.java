@@ -1,7 +1,7 @@
 package io.stowage.client.keeper;
 
-import static io.stowage.client.keeper.Store.MIB;
-import static io.stowage.client.keeper.Store.REPLICAS;
+import static io.stowage.sim.store.Store.MIB;
+import static io.stowage.sim.store.Store.REPLICAS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.AllocatedItem;
@@ -20,6 +20,7 @@ import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.StopMode;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import io.stowage.engine.local.Sender;
+import io.stowage.sim.store.Store;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,8 @@ package io.stowage.client.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.keeper.MemoryDisks.Disk;
+import io.stowage.sim.store.MemoryDisks.Disk;
+import io.stowage.sim.store.Store;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

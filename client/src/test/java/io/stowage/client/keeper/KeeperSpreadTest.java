@@ -3,11 +3,12 @@ package io.stowage.client.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.Survival;
-import io.stowage.client.keeper.MemoryDisks.Disk;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.PauseRebalanceEncoder;
+import io.stowage.sim.store.MemoryDisks.Disk;
+import io.stowage.sim.store.Store;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;

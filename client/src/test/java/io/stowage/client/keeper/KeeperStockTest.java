@@ -1,7 +1,7 @@
 package io.stowage.client.keeper;
 
-import static io.stowage.client.keeper.Store.MIB;
-import static io.stowage.client.keeper.Store.REPLICAS;
+import static io.stowage.sim.store.Store.MIB;
+import static io.stowage.sim.store.Store.REPLICAS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.space.SpaceClass;
@@ -13,6 +13,7 @@ import io.stowage.codecs.PrefetchReplyDecoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
+import io.stowage.sim.store.Store;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,9 +3,10 @@ package io.stowage.client.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.StopResult;
-import io.stowage.client.keeper.MemoryDisks.Disk;
 import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.StopMode;
+import io.stowage.sim.store.MemoryDisks.Disk;
+import io.stowage.sim.store.Store;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;

@@ -1,24 +1,26 @@
 package io.stowage.client.keeper;
 
-import static io.stowage.client.keeper.Store.COMPARE_MS;
-import static io.stowage.client.keeper.Store.LOST_AFTER_MS;
-import static io.stowage.client.keeper.Store.MIB;
-import static io.stowage.client.keeper.Store.REPLICAS;
-import static io.stowage.client.keeper.Store.THICK;
-import static io.stowage.client.keeper.Store.THIN;
+import static io.stowage.sim.store.Store.COMPARE_MS;
+import static io.stowage.sim.store.Store.LOST_AFTER_MS;
+import static io.stowage.sim.store.Store.MIB;
+import static io.stowage.sim.store.Store.REPLICAS;
+import static io.stowage.sim.store.Store.THICK;
+import static io.stowage.sim.store.Store.THIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.TroubleRow;
-import io.stowage.client.keeper.MemoryDisks.Disk;
-import io.stowage.client.keeper.MemoryDisks.Name;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TroubleKind;
+import io.stowage.sim.store.MemoryDisks.Disk;
+import io.stowage.sim.store.MemoryDisks.Name;
+import io.stowage.sim.store.MemoryTable;
+import io.stowage.sim.store.Store;
 import java.io.IOException;
 import java.util.IntSummaryStatistics;
 import java.util.List;

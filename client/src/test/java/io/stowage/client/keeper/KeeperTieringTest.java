@@ -15,6 +15,7 @@ import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.CreatePoolEncoder;
 import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.Tier;
+import io.stowage.sim.store.Store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

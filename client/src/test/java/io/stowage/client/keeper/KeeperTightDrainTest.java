@@ -7,6 +7,7 @@ import io.stowage.client.blocking.DrainRow;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.PauseRebalanceEncoder;
+import io.stowage.sim.store.Store;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;

@@ -10,6 +10,7 @@ import io.stowage.client.blocking.TroubleRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.TroubleKind;
+import io.stowage.sim.store.Store;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;

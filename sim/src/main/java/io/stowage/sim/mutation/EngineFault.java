@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A fault in one method of the engine, of the SDK, or of a simulated application.
+ * A fault in one method of the engine or of the SDK.
  *
  * @param law      that it breaks.
  * @param sentence that says what is wrong.
@@ -15,9 +15,9 @@ record EngineFault(String name, Law law, String sentence, ClassEdit edit) implem
     private static final String ROOT = "io.stowage.";
     private static final String ENGINE = ROOT + "engine.";
 
-    /** The full name of a class below the engine's package, or of one that begins with {@code client.} or {@code sim.}. */
+    /** The full name of a class below the engine's package, or of one that begins with {@code client.}. */
     static String className(final String shortName) {
-        return (shortName.startsWith("client.") || shortName.startsWith("sim.") ? ROOT : ENGINE) + shortName;
+        return (shortName.startsWith("client.") ? ROOT : ENGINE) + shortName;
     }
 
     @Override

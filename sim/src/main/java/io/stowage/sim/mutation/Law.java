@@ -40,10 +40,28 @@ public enum Law {
     /** Moves: spread repair, locality and balance never undo each other, and replicas follow their volumes. */
     S16,
     /** Tiers: modes follow each pool's fill, and conversions keep to their limits. */
-    S17;
+    S17,
+    /** Durability: no acknowledged write is lost, and tables, disks and server come to agree. */
+    S18,
+    /** Exceptions: one from the application never strands an extent. */
+    S19,
+    /** Valid stock: a prefetched placement is one that the server would grant now. */
+    S20,
+    /** Used stock: no allocation waits while a stock could serve it. */
+    S21,
+    /** Redundancy first: an extent that cannot be repaired in its tier goes to another. */
+    S22,
+    /** Usable space: the modes follow the space that extents can use. */
+    S23,
+    /** Urgency: work that is not urgent never lowers the spread, and yields to repair. */
+    S24,
+    /** Findings: whatever keeps failing is reported. */
+    S25,
+    /** Restores: no space is granted on totals that are known to be outdated. */
+    S26;
 
     /** Whether the histories of {@code SafetySimulation} check it. */
     boolean isOfSafety() {
-        return this == S13 || this == S14 || this == S16 || this == S17;
+        return compareTo(S13) >= 0 && this != S15;
     }
 }

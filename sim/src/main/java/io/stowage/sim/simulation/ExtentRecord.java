@@ -1,13 +1,13 @@
 package io.stowage.sim.simulation;
 
-import io.stowage.client.space.ReserveRequest;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
-import io.stowage.codecs.Purpose;
-import io.stowage.codecs.Tier;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An extent in the table of an {@link ExtentApplication}. Immutable, so a copy of the table keeps what the application knew at that moment.
@@ -16,43 +16,50 @@ import java.util.List;
  * @param faults    how many faults have hit it.
  * @param changedNs when it was created or last changed.
  */
-record ExtentRecord(long id, Kind kind, List<Part> parts, long stale, int faults, long changedNs) {
+record ExtentRecord(long id, ExtentKind kind, List<Part> parts, long stale, int faults, long changedNs) {
     static final long SEGMENT_BYTES = 256L << 20;
-
-    /** Replicas if one segment is needed, else an erasure code. */
-    record Kind(int pool, Tier tier, int width, int needed, boolean isPinned) {
-        int spaceClass() {
-            return SpaceClass.of(tier, Provision.THICK, isPinned ? Priority.PRIORITIZED : Priority.NORMAL);
-        }
-
-        Kind in(final Tier other, final boolean pinned) {
-            return new Kind(pool, other, width, needed, pinned);
-        }
-
-        /** For one extent. */
-        ReserveRequest request(final Purpose purpose) {
-            final ReserveRequest request = new ReserveRequest()
-                    .item(spaceClass(), purpose, 1)
-                    .pool(pool)
-                    .segmentBytes(SEGMENT_BYTES);
-            return needed > 1 ? request.erasureCode(needed, width - needed) : request.replicas(width);
-        }
-    }
 
     /** A segment as it is on its disk. */
     static final class Part {
         final int chunk;
 
-        /** The space version that reserved it. */
-        long version;
-
         /** The first incarnation of its chunk that did not have it; 0: it is there. */
         long wipedIn;
 
-        Part(final int chunk, final long version) {
+        Part(final int chunk) {
             this.chunk = chunk;
-            this.version = version;
         }
+    }
+
+    /** An extent that has just been saved. It is a fault if a segment has become stale, or a new one is on a chunk that has become unresponsive. */
+    static ExtentRecord of(
+            final Extent saved, final @Nullable ExtentRecord before, final FleetOracle oracle, final long nowNs) {
+        final ExtentRecord old =
+                before != null && before.kind.tier() == saved.kind().tier() ? before : null;
+        final List<Part> parts = new ArrayList<>();
+        long stale = 0;
+        int faults = before == null ? 0 : before.faults;
+        for (int i = 0; i < saved.segments().size(); i++) {
+            final int chunk = saved.segments().get(i).chunk();
+            final boolean isStale = saved.segments().get(i).isStale();
+            stale |= isStale ? 1L << i : 0;
+            if (old != null && old.chunk(i) == chunk && (isStale || !old.isStale(i))) {
+                parts.add(old.parts.get(i));
+                faults += isStale && !old.isStale(i) ? 1 : 0;
+            } else {
+                parts.add(new Part(chunk));
+                faults += oracle.chunk(chunk).isReachable() ? 0 : 1;
+            }
+        }
+        return new ExtentRecord(saved.id(), saved.kind(), parts, stale, faults, nowNs);
+    }
+
+    boolean isPinned() {
+        return SpaceClass.priority(kind.spaceClass()) == Priority.PRIORITIZED;
+    }
+
+    boolean isThin() {
+        return SpaceClass.provision(kind.spaceClass()) == Provision.THIN;
     }
 
     int chunk(final int index) {
@@ -84,22 +91,12 @@ record ExtentRecord(long id, Kind kind, List<Part> parts, long stale, int faults
         return (stale & (1L << index)) != 0;
     }
 
-    ExtentRecord withStale(final int index, final long nowNs) {
-        return new ExtentRecord(id, kind, parts, stale | (1L << index), faults + 1, nowNs);
-    }
-
-    ExtentRecord with(final int index, final Part part, final boolean isFault, final long nowNs) {
-        final List<Part> changed = new ArrayList<>(parts);
-        changed.set(index, part);
-        return new ExtentRecord(id, kind, changed, stale & ~(1L << index), faults + (isFault ? 1 : 0), nowNs);
-    }
-
     @Override
     public String toString() {
         final List<String> segments = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
             segments.add(chunk(i) + (isStale(i) ? " (stale)" : parts.get(i).wipedIn != 0 ? " (wiped)" : ""));
         }
-        return "extent " + id + ", which needs " + kind.needed + " of the chunks " + segments;
+        return "extent " + id + " in " + kind.tier() + ", which needs " + kind.needed() + " of the chunks " + segments;
     }
 }

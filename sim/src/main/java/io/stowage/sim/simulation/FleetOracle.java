@@ -12,6 +12,9 @@ import java.util.function.IntPredicate;
 /** What extents survive, by trying every failure. It takes the topology from the operator's commands, and the state of the chunks from the server. */
 final class FleetOracle {
     static final List<String> LEVELS = List.of("chunks", "nodes", "bricks", "racks", "zones");
+    static final int NODE = 1;
+    static final int RACK = 3;
+    static final int ZONE = 4;
     static final int MOST_LOSSES = 3;
 
     /** One chunk. Its domains are named by their paths, in the order of {@link #LEVELS}. */
@@ -19,6 +22,7 @@ final class FleetOracle {
             int id,
             int node,
             int pool,
+            int zone,
             List<String> domains,
             long incarnation,
             Health health,
@@ -26,6 +30,10 @@ final class FleetOracle {
             Isolation isolation) {
         boolean isReachable() {
             return health == Health.HEALTHY || health == Health.WARNING;
+        }
+
+        boolean isLeaving() {
+            return adminState != AdminState.IN_USE;
         }
 
         boolean isInMaintenance() {
@@ -61,7 +69,7 @@ final class FleetOracle {
 
     private int[] tryAllLosses(final ExtentRecord extent) {
         final int[] losses = new int[LEVELS.size()];
-        final int width = extent.kind().width();
+        final int width = extent.kind().segments();
         final int copies = copies(extent);
         for (int level = 0; level < losses.length; level++) {
             final int[] sameDomain = new int[width];
@@ -125,6 +133,29 @@ final class FleetOracle {
         return gain;
     }
 
+    /** As {@link #gain(List, int, int)}, but the share of a preferred zone comes first. */
+    int gain(final List<Integer> siblings, final int source, final int destination, final int zone, final int width) {
+        final boolean isShort =
+                siblings.stream().filter(id -> chunk(id).zone == zone).count() < (width == 2 ? 1 : width / 2 + 1);
+        final int inZone = Boolean.compare(chunk(destination).zone == zone, chunk(source).zone == zone);
+        return isShort && inZone != 0 ? inZone : gain(siblings, source, destination);
+    }
+
+    /** Whether moving one segment to a chunk would give an extent another domain at a level, and harm no other level. */
+    boolean addsDomain(final ExtentRecord extent, final int chunk, final int level) {
+        return select(
+                        extent,
+                        i -> met(extent.siblingsOf(i), extent.chunk(i), level) > 0
+                                && met(extent.siblingsOf(i), chunk, level) == 0
+                                && gain(extent.siblingsOf(i), extent.chunk(i), chunk) > 0)
+                != 0;
+    }
+
+    /** How many more segments an extent may lose; negative if it cannot be read. */
+    int spareSegments(final ExtentRecord extent) {
+        return Integer.bitCount(copies(extent)) - extent.kind().needed();
+    }
+
     /** How many siblings a segment would meet in the domain of a chunk. */
     int met(final List<Integer> siblings, final int chunk, final int level) {
         return (int)
@@ -143,7 +174,7 @@ final class FleetOracle {
 
     private static int select(final ExtentRecord extent, final IntPredicate test) {
         int bits = 0;
-        for (int i = 0; i < extent.kind().width(); i++) {
+        for (int i = 0; i < extent.kind().segments(); i++) {
             bits |= test.test(i) ? 1 << i : 0;
         }
         return bits;

@@ -43,6 +43,8 @@ final class MoveLaw {
             boolean isForBalance,
             Tier tier,
             int node,
+            int zone,
+            int width,
             int source,
             int destination,
             List<Integer> siblings) {}
@@ -127,6 +129,8 @@ final class MoveLaw {
                     item.forBalance() == BooleanType.TRUE,
                     item.tier(),
                     (int) item.localNode(),
+                    (int) item.preferZone(),
+                    Math.max(item.replicas(), item.ecData() + item.ecParity()),
                     (int) item.replace(),
                     (int) answers.next().destination(),
                     new ArrayList<>());
@@ -141,7 +145,8 @@ final class MoveLaw {
     }
 
     private void check(final Move move, final List<Move> later, final FleetOracle oracle) {
-        final int gain = oracle.gain(move.siblings, move.source, move.destination);
+        final int gain = oracle.gain(move.siblings, move.source, move.destination, move.zone, move.width);
+        world.seen.add("move granted: " + (move.isForBalance ? "BALANCE" : move.goal));
         require(gain >= 0, move, "lowers the spread");
         final boolean hasOtherLocal =
                 move.siblings.stream().anyMatch(sibling -> oracle.chunk(sibling).node() == move.node);
@@ -160,7 +165,9 @@ final class MoveLaw {
                     percent(move.destination, move.tier, later, -leaving) <= LOCALITY_PERCENT,
                     move,
                     "overfills the node");
-        } else if (oracle.chunk(move.source).node() == move.node && !hasOtherLocal) {
+        } else if (oracle.chunk(move.source).node() == move.node
+                && !hasOtherLocal
+                && server.disks(true).stream().noneMatch(disk -> disk.chunk() == move.source)) {
             require(percent(move.source, move.tier, later, -1) >= KEPT_PERCENT, move, "evicts a local replica");
         }
     }
@@ -174,7 +181,7 @@ final class MoveLaw {
         final long arrived = later.stream()
                 .filter(move -> move.destination == chunk && move.tier == tier)
                 .count();
-        return 100.0 * (row.allocated() + (more - arrived) * SEGMENT_BYTES) / row.capacity();
+        return 100.0 * (row.allocated() - row.prefetched() + (more - arrived) * SEGMENT_BYTES) / row.capacity();
     }
 
     /** An extent that a move could still give a local replica; null if there is none. */
@@ -191,6 +198,7 @@ final class MoveLaw {
                                         == extent.kind().pool())
                         .toList();
                 if (extent.stale() == 0
+                        && em.policy(extent.id()).preferredZone() == 0
                         && Arrays.stream(extent.chunks())
                                 .noneMatch(id -> oracle.chunk(id).node() == node)
                         && 100 * ofTier.stream().mapToLong(SpaceRow::allocated).sum()
@@ -219,9 +227,9 @@ final class MoveLaw {
         final ChunkFacts chunk = oracle.chunk(row.chunk());
         // The prioritized share is left out of this.
         return chunk.node() == node
-                && !extent.kind().isPinned()
+                && !extent.isPinned()
                 && 100 * (row.allocated() + SEGMENT_BYTES) <= LOCALITY_PERCENT * row.capacity()
-                && IntStream.range(0, extent.kind().width())
+                && IntStream.range(0, extent.kind().segments())
                         .anyMatch(i -> oracle.gain(extent.siblingsOf(i), extent.chunk(i), chunk.id()) >= 0);
     }
 

@@ -20,8 +20,12 @@ final class ReportDeadline {
 
     /** Whether a current report of an extent manager has to account for an extent as it is now. */
     boolean isDue(final ExtentApplication em, final ExtentRecord extent) {
-        return world.nowNs() - extent.changedNs() > ROUND_TRIPS_NS
-                && network.isReliableSince(world.nowNs() - RECOVERY_NS)
+        return world.nowNs() - extent.changedNs() > ROUND_TRIPS_NS && isInformed(em);
+    }
+
+    /** Whether an extent manager and the server have been able to reach each other for several seconds. */
+    boolean isInformed(final ExtentApplication em) {
+        return network.isReliableSince(world.nowNs() - RECOVERY_NS)
                 && em.isConnectedSince(world.nowNs() - 3 * ROUND_TRIPS_NS);
     }
 }

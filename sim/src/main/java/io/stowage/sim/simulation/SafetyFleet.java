@@ -1,6 +1,7 @@
 package io.stowage.sim.simulation;
 
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.DiskRow;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.ResultCode;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntToLongFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -20,6 +22,7 @@ import org.agrona.MutableDirectBuffer;
 /** The nodes and storage daemons of a {@link SafetySimulation}, and the commands that configure them. Their frames bypass the network. */
 final class SafetyFleet {
     private static final long KEEPALIVE_NS = TimeUnit.MILLISECONDS.toNanos(600);
+    private static final short SPARE_LOW = 1;
     private static final long LARGE_BYTES = 64 * ExtentRecord.SEGMENT_BYTES;
     private static final long SMALL_BYTES = 4 * ExtentRecord.SEGMENT_BYTES;
 
@@ -30,8 +33,11 @@ final class SafetyFleet {
         private int node;
         private String address = "";
         private long capacityBytes;
-        private boolean hasPerformanceTier;
+
         private long incarnation = 1;
+        private long performanceBytes;
+        private boolean isFailing;
+        private long fence = -1;
         private long upAtNs;
         private long keepAliveAtNs;
         private List<String> domains = List.of();
@@ -49,6 +55,9 @@ final class SafetyFleet {
     private final int zones;
     private final int racks;
     private final boolean isPerformanceScarce;
+    private final boolean hasThinData;
+    private long oracleAtPosition = -1;
+    private long changedAtNs;
     private int nodes;
     private boolean mayShareNodes;
     private FleetOracle oracle = new FleetOracle(List.of());
@@ -60,6 +69,7 @@ final class SafetyFleet {
         zones = 1 + world.below(3);
         racks = 1 + world.below(3);
         isPerformanceScarce = world.chance(600);
+        hasThinData = world.chance(200);
     }
 
     /** Registers nodes of one to three chunks, and sets times that make much happen in a minute. */
@@ -72,21 +82,26 @@ final class SafetyFleet {
         set("TOPOLOGY_STABLE_MS", 1_000);
         set("BALANCE_PERIOD_MS", 2_000);
         set("MODE_STAY_MS", 2_000);
+        set("RESTORE_WAIT_MS", RestoreLaw.WAIT_MS);
         allowSharedNodes(world.chance(300));
         give("createPool", "'name':'second'");
         while (daemons.size() < chunks) {
             nodes++;
             final String ip = "'10.0.0." + nodes + "'";
             give("registerNode", "'name':'n" + nodes + "','dataIp':" + ip + ",'zone':'z0','rack':'r0'");
-            for (int port = 1 + world.below(3); port > 0 && daemons.size() < chunks; port--) {
+            for (int left = 1 + world.below(3); left > 0 && daemons.size() < chunks; left--) {
                 final Daemon daemon = new Daemon();
-                daemon.address = "'ip':" + ip + ",'port':" + port + (world.chance(300) ? ",'pool':'second'" : "");
+                daemon.address = "'ip':" + ip + ",'port':" + (daemons.size() + 1)
+                        + (world.chance(300) ? ",'pool':'second'" : "");
                 give("registerChunk", daemon.address);
                 daemons.add(daemon);
                 daemon.id = daemons.size();
                 daemon.node = nodes;
                 daemon.capacityBytes = world.chance(100) ? SMALL_BYTES : LARGE_BYTES;
-                daemon.hasPerformanceTier = world.chance(500);
+                if (world.chance(500)) {
+                    daemon.performanceBytes =
+                            isPerformanceScarce && world.chance(850) ? SCARCE_BYTES : daemon.capacityBytes;
+                }
                 // Some join when the data is written already.
                 daemon.upAtNs = world.chance(100) ? TimeUnit.SECONDS.toNanos(world.below(30)) : 0;
             }
@@ -106,12 +121,17 @@ final class SafetyFleet {
         return 1 + world.below(daemons.size());
     }
 
+    boolean hasThinData() {
+        return hasThinData;
+    }
+
     boolean mayShareNodes() {
         return mayShareNodes;
     }
 
     void allowSharedNodes(final boolean allowed) {
         mayShareNodes = allowed;
+        changedAtNs = world.nowNs();
         set("MIN_SPREAD", allowed ? 0 : 1);
     }
 
@@ -137,6 +157,8 @@ final class SafetyFleet {
     /** Ten minutes later the server starts on the one backup, with the topology of that time. */
     void restore() {
         server.restore();
+        oracleAtPosition = -1;
+        daemons.forEach(daemon -> daemon.fence = -1);
         daemons.forEach(daemon -> daemon.domains = daemon.domainsInBackup);
         allowSharedNodes(mayShareNodes);
     }
@@ -164,17 +186,53 @@ final class SafetyFleet {
                 world.nowNs() + TimeUnit.MILLISECONDS.toNanos(world.between(1_500, 6_000));
     }
 
-    void poll() {
+    /** From now on, a disk predicts its own failure. */
+    void reportFailure(final int chunk) {
+        daemons.get(chunk - 1).isFailing = true;
+    }
+
+    /** The chunks that the server regards as failing. */
+    List<Integer> failingChunks() {
+        return queries.disks(true).stream()
+                .filter(disk -> disk.score() == 0)
+                .map(DiskRow::chunk)
+                .toList();
+    }
+
+    /** The CAPACITY tier of a chunk shrinks to one segment. */
+    void shrink(final int chunk) {
+        daemons.get(chunk - 1).capacityBytes = ExtentRecord.SEGMENT_BYTES;
+    }
+
+    /** Whether the topology and the states of the chunks have stayed the same. */
+    boolean isUnchangedFor(final long durationNs) {
+        return world.nowNs() - changedAtNs >= durationNs;
+    }
+
+    /** Sends the keepalives that are due, with the measured thin data of each chunk. */
+    void poll(final IntToLongFunction thinBytes) {
         for (final Daemon daemon : daemons) {
             if (isUp(daemon.id) && world.nowNs() >= daemon.keepAliveAtNs) {
                 daemon.keepAliveAtNs = world.nowNs() + KEEPALIVE_NS;
-                keepAlive.wrap(buffer, daemon.id, -1).header().sender(daemon.id).incarnation(daemon.incarnation);
-                keepAlive.tier(Tier.CAPACITY, daemon.capacityBytes);
-                if (daemon.hasPerformanceTier) {
-                    keepAlive.tier(Tier.PERFORMANCE, isPerformanceScarce ? SCARCE_BYTES : daemon.capacityBytes);
+                keepAlive
+                        .wrap(buffer, daemon.id, daemon.fence)
+                        .header()
+                        .sender(daemon.id)
+                        .incarnation(daemon.incarnation);
+                if (daemon.isFailing) {
+                    keepAlive.fields().diskWarnings(SPARE_LOW);
+                }
+                keepAlive
+                        .tier(Tier.CAPACITY, daemon.capacityBytes)
+                        .thinUsedNormal(
+                                hasThinData ? Math.min(daemon.capacityBytes, thinBytes.applyAsLong(daemon.id)) : 0);
+                if (daemon.performanceBytes > 0) {
+                    keepAlive.tier(Tier.PERFORMANCE, daemon.performanceBytes);
                 }
                 final int length = MessageHeaderEncoder.ENCODED_LENGTH + keepAlive.encodedLength();
-                if (Replied.result(send(buffer, length, Role.CHUNK).byteArray()) == ResultCode.UNKNOWN_CHUNK) {
+                final byte[] reply = send(buffer, length, Role.CHUNK).byteArray();
+                daemon.fence = Replied.isOk(reply) ? server.position() : -1;
+                if (Replied.result(reply) == ResultCode.UNKNOWN_CHUNK) {
                     // A restored server asks where each disk is.
                     give(
                             "registerChunk",
@@ -187,10 +245,15 @@ final class SafetyFleet {
 
     /** The oracle for the present state of the server. */
     FleetOracle oracle() {
+        if (oracleAtPosition == server.position()) {
+            return oracle;
+        }
+        oracleAtPosition = server.position();
         final List<ChunkFacts> chunks = queries.readChunks(row -> new ChunkFacts(
                 (int) row.chunk(),
                 (int) row.node(),
                 (int) row.pool(),
+                (int) row.zone(),
                 daemons.get((int) row.chunk() - 1).domains,
                 row.incarnation(),
                 row.health(),
@@ -198,6 +261,7 @@ final class SafetyFleet {
                 row.isolation()));
         if (!chunks.equals(oracle.chunks())) {
             oracle = new FleetOracle(chunks);
+            changedAtNs = world.nowNs();
         }
         return oracle;
     }

@@ -2,21 +2,22 @@ package io.stowage.sim.simulation;
 
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.blocking.SpreadRow;
+import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.Role;
-import io.stowage.sim.simulation.ExtentApplication.Version;
 import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One history of what the data survives: extent managers with tables of extents report their spread and answer stop checks, under faults. After every step no
- * survival claim exceeds the truth (S13) and no yes is wrong (S14); in the end no extent can be spread better, and moving has ended (S3). They also follow their volumes
- * (S16) and convert extents (S17).
+ * One history of block stores on the real keeper: random faults, then convergence, then one of the {@link Incidents}. The invariants are in the classes named
+ * {@code *Law}, and are listed in {@code docs/internals/simulation.md}.
  */
 public final class SafetySimulation implements AutoCloseable {
     /** Default steps of a history: 48 seconds of virtual time. */
@@ -55,6 +56,11 @@ public final class SafetySimulation implements AutoCloseable {
     private final StopLaw stopLaw;
     private final MoveLaw moveLaw;
     private final TierLaw tierLaw;
+    private final DataLaw dataLaw;
+    private final RepairLaw repairLaw;
+    private final ConversionLaw conversionLaw;
+    private final StockLaw stockLaw;
+    private final RestoreLaw restoreLaw;
     private int step;
 
     private SafetySimulation(final SimulationOptions options) {
@@ -67,10 +73,20 @@ public final class SafetySimulation implements AutoCloseable {
         stopLaw = new StopLaw(world, ems, deadline);
         moveLaw = new MoveLaw(world, fleet.queries);
         tierLaw = new TierLaw(world, fleet.queries);
+        repairLaw = new RepairLaw(world, fleet, ems);
+        conversionLaw = new ConversionLaw(world, fleet, ems, deadline, tierLaw);
+        stockLaw = new StockLaw(world, fleet, ems, deadline);
+        restoreLaw = new RestoreLaw(world, fleet.queries);
         server.afterReply(this::onReply);
-        server.afterTick(() -> tierLaw.onTick(fleet.oracle()));
+        server.afterTick(() -> {
+            UsableSpaceLaw.check(fleet);
+            tierLaw.onTick(fleet.oracle());
+        });
+        dataLaw = new DataLaw(world, ems);
+        // With few extents, most stops are approved.
+        final int extents = world.chance(300) ? 2 : 16;
         for (int id = 1; id <= options.ems(); id++) {
-            ems.add(new ExtentApplication(world, network, fleet, id));
+            ems.add(new ExtentApplication(world, network, fleet, id, options.chunks(), extents));
         }
         for (int left = world.below(OPERATORS_MAX + 1); left > 0; left--) {
             operators.add(new StopOperator(world, fleet, stopLaw));
@@ -121,10 +137,14 @@ public final class SafetySimulation implements AutoCloseable {
             world.advanceMs(world.between(20, STEP_MAX_MS));
             failProcesses();
             administer();
-            turn();
+            turn(true);
         }
         heal();
-        server.checkReplay();
+        new Incidents(world, fleet, ems, this).runAny();
+        // The default mode replays every history.
+        if (world.chance(250)) {
+            server.checkReplay();
+        }
     }
 
     private void failProcesses() {
@@ -164,7 +184,7 @@ public final class SafetySimulation implements AutoCloseable {
         } else if (server.hasCopies() && world.strikes("backup restored", 1)) {
             fleet.restore();
             moveLaw.onRestored();
-            tierLaw.onRestored();
+            restoreLaw.onRestored(ems);
         }
     }
 
@@ -175,8 +195,7 @@ public final class SafetySimulation implements AutoCloseable {
         if (world.strikes(Effects.MAINTENANCE, 8)) {
             final int node = fleet.anyNode();
             final long untilMs = world.chance(400) ? 0 : world.timestampMs() + world.between(500, 10_000);
-            fleet.give("maintenance", "'node':" + node + ",'on':" + (untilMs != 0) + ",'until':" + untilMs);
-            stopLaw.onMaintenance(node, untilMs);
+            setMaintenance(node, untilMs);
         }
         if (world.strikes(Effects.CHUNK_EVACUATED, 1)) {
             fleet.give("removeChunk", "'chunk':" + fleet.anyChunk());
@@ -186,28 +205,88 @@ public final class SafetySimulation implements AutoCloseable {
         }
     }
 
-    private FleetOracle turn() {
-        fleet.poll();
+    /** 0 ends it. */
+    void setMaintenance(final int node, final long untilMs) {
+        fleet.give("maintenance", "'node':" + node + ",'on':" + (untilMs != 0) + ",'until':" + untilMs);
+        stopLaw.onMaintenance(node, untilMs);
+    }
+
+    void pass(final long ms, final boolean hasWorkload) {
+        for (long left = ms; left > 0; left -= STEP_MAX_MS) {
+            world.advanceMs(STEP_MAX_MS);
+            turn(hasWorkload);
+        }
+    }
+
+    void passWithoutServer(final long ms) {
+        for (long left = ms; left > 0; left -= STEP_MAX_MS) {
+            world.advanceMs(STEP_MAX_MS);
+            ems.forEach(em -> em.poll(false));
+            stockLaw.check();
+        }
+    }
+
+    /** Runs until a check returns no violation, and throws it if that takes too long. */
+    void await(final Supplier<@Nullable InvariantBroken> check) {
+        for (long waitedMs = 0; ; waitedMs += 1_000) {
+            final InvariantBroken violation = check.get();
+            if (violation == null) {
+                return;
+            } else if (waitedMs >= HEAL_STEPS * STEP_MAX_MS) {
+                throw violation;
+            }
+            pass(1_000, false);
+        }
+    }
+
+    void awaitRepairs() {
+        await(repairLaw::unrepaired);
+    }
+
+    private FleetOracle turn(final boolean hasWorkload) {
+        fleet.poll(this::thinBytes);
         server.poll();
         if (!world.isCalm()) {
             operators.forEach(StopOperator::poll);
         }
-        ems.forEach(ExtentApplication::poll);
+        ems.forEach(em -> em.poll(hasWorkload));
         final FleetOracle oracle = fleet.oracle();
-        survivalLaw.check(fleet.queries.safety(), oracle);
+        // It is the most expensive check, and little changes without faults.
+        if (!world.isCalm() || world.chance(100)) {
+            survivalLaw.check(fleet.queries.safety(), oracle);
+        }
         stopLaw.check(oracle);
         moveLaw.observe(oracle);
-        tierLaw.check(ems);
+        if (!restoreLaw.isOutdated()) {
+            tierLaw.check(ems);
+        }
+        repairLaw.check();
+        conversionLaw.check();
+        stockLaw.check();
+        dataLaw.check();
         return oracle;
+    }
+
+    private long thinBytes(final int chunk) {
+        return ExtentRecord.SEGMENT_BYTES
+                * ems.stream()
+                        .flatMap(em -> em.table().values().stream())
+                        .filter(extent -> extent.isThin() && extent.indexOf(chunk) >= 0)
+                        .count();
     }
 
     private void onAccepted(final Connection session, final byte[] frame) {
         if (session.role == Role.EXTENT_MANAGER) {
             ems.get(session.owner - 1).sent.onAccepted(frame);
+            restoreLaw.onAccepted(session.owner, frame);
         }
     }
 
     private void onReply(final byte[] frame, final byte[] reply) {
+        if (Replied.templateId(frame) == ReserveForAllocationDecoder.TEMPLATE_ID
+                || Replied.templateId(frame) == ReserveForRepositionDecoder.TEMPLATE_ID) {
+            restoreLaw.onReply(reply);
+        }
         if (Replied.templateId(reply) == ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
             moveLaw.onRepositions(frame, reply, fleet.oracle());
         } else if (Replied.templateId(reply) == ReserveForAllocationReplyDecoder.TEMPLATE_ID && Replied.isOk(reply)) {
@@ -224,7 +303,10 @@ public final class SafetySimulation implements AutoCloseable {
         InvariantBroken wrong = notHealed("S3", "");
         for (int healing = 0; healing < HEAL_STEPS; healing++) {
             world.advanceMs(STEP_MAX_MS);
-            final FleetOracle oracle = turn();
+            if (healing % 100 == 0) {
+                ems.forEach(ExtentApplication::writeAll);
+            }
+            final FleetOracle oracle = turn(false);
             final InvariantBroken unhealed = unhealed(oracle, world.nowNs() - wrongAtNs > STAYS_HEALED_NS);
             if (unhealed != null) {
                 wrong = unhealed;
@@ -240,24 +322,36 @@ public final class SafetySimulation implements AutoCloseable {
         return new InvariantBroken(law, "not healed after " + HEAL_STEPS + " calm steps: " + what);
     }
 
-    private @Nullable InvariantBroken unhealed(final FleetOracle oracle, final boolean withSpread) {
+    private @Nullable InvariantBroken unhealed(final FleetOracle oracle, final boolean isQuiet) {
         if (!oracle.chunks().stream().allMatch(ChunkFacts::isInService)) {
             return notHealed("S3", "a chunk is not in service");
         } else if (ems.stream().anyMatch(ExtentApplication::isCopying)) {
             return notHealed("S3", "segments are still copied");
         }
+        if (!isQuiet) {
+            return null;
+        }
         final List<ExtentApplication> counting =
-                ems.stream().filter(em -> em.version() == Version.COUNTS).toList();
+                ems.stream().filter(ExtentApplication::isCurrent).toList();
         if (counting.size() == ems.size()
                 && !fleet.queries.safety().spread().stream().allMatch(SpreadRow::known)) {
             return notHealed("S3", "the survival is not known");
         }
-        final String poor = withSpread ? poorSpread(counting, oracle) : null;
+        final List<SpaceRow> space = fleet.queries.space();
+        final String unconverted = conversionLaw.unconverted(space, oracle);
+        if (unconverted != null) {
+            return notHealed("S17", unconverted);
+        }
+        final String differs = dataLaw.disagreement(space);
+        if (differs != null) {
+            return notHealed("S18", differs);
+        }
+        final String poor = poorSpread(counting, oracle);
         if (poor != null) {
             return notHealed("S3", poor);
         }
-        final String remote = withSpread ? moveLaw.remoteExtent(counting, oracle) : null;
-        return remote == null ? null : notHealed("S16", remote);
+        final String remote = moveLaw.remoteExtent(counting, oracle);
+        return remote == null ? repairLaw.unrepaired() : notHealed("S16", remote);
     }
 
     private @Nullable String poorSpread(final List<ExtentApplication> counting, final FleetOracle oracle) {
@@ -268,8 +362,9 @@ public final class SafetySimulation implements AutoCloseable {
             for (final ExtentRecord extent : em.table().values()) {
                 for (final SpaceRow row : withSpace) {
                     if (extent.stale() == 0
+                            && em.policy(extent.id()).preferredZone() == 0
                             && row.tier() == extent.kind().tier()
-                            && (!extent.kind().isPinned()
+                            && (!extent.isPinned()
                                     || row.thickPrioritized() + ExtentRecord.SEGMENT_BYTES <= row.capacity() / 2)
                             && gains(extent, row.chunk(), oracle)) {
                         return "chunk " + row.chunk() + " would improve the spread of " + extent + " of extent manager "
@@ -283,7 +378,7 @@ public final class SafetySimulation implements AutoCloseable {
 
     private boolean gains(final ExtentRecord extent, final int chunk, final FleetOracle oracle) {
         for (int i = 0;
-                i < extent.kind().width()
+                i < extent.kind().segments()
                         && oracle.chunk(chunk).pool() == extent.kind().pool();
                 i++) {
             if (extent.indexOf(chunk) < 0

@@ -6,19 +6,25 @@ import io.stowage.codecs.ReportSpreadDecoder;
 import io.stowage.engine.Engine;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 
 /** The table of an extent manager as it was when it sent the last spread report and the last heartbeat that the server has accepted. */
 final class SentTables {
     private final Map<ByteBuffer, Map<Long, ExtentRecord>> byFrame = new HashMap<>();
+    private final Set<ByteBuffer> sentInDoubt = new HashSet<>();
+    private boolean isReportExact = true;
     private Map<Long, ExtentRecord> atReport = Map.of();
     private Map<Long, ExtentRecord> atHeartbeat = Map.of();
 
     /** A sink that copies the table with each of these frames. */
-    FrameSink record(final FrameSink sink, final SortedMap<Long, ExtentRecord> table) {
+    FrameSink record(
+            final FrameSink sink, final SortedMap<Long, ExtentRecord> table, final BooleanSupplier mayBeInDoubt) {
         return new FrameSink() {
             @Override
             public long offer(final DirectBuffer buffer, final int offset, final int length) {
@@ -27,6 +33,9 @@ final class SentTables {
                     final byte[] frame = new byte[length];
                     buffer.getBytes(offset, frame);
                     byFrame.put(ByteBuffer.wrap(frame), new TreeMap<>(table));
+                    if (mayBeInDoubt.getAsBoolean()) {
+                        sentInDoubt.add(ByteBuffer.wrap(frame));
+                    }
                 }
                 return sink.offer(buffer, offset, length);
             }
@@ -41,9 +50,15 @@ final class SentTables {
     void onAccepted(final byte[] frame) {
         if (Replied.templateId(frame) == ReportSpreadDecoder.TEMPLATE_ID) {
             atReport = byFrame.getOrDefault(ByteBuffer.wrap(frame), Map.of());
+            isReportExact = !sentInDoubt.contains(ByteBuffer.wrap(frame));
         } else {
             atHeartbeat = byFrame.getOrDefault(ByteBuffer.wrap(frame), atHeartbeat);
         }
+    }
+
+    /** A keeper that does not know whether a save was stored reports the worse case. */
+    boolean isReportExact() {
+        return isReportExact;
     }
 
     Map<Long, ExtentRecord> atReport() {

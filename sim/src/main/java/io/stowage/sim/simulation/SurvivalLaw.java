@@ -61,7 +61,7 @@ final class SurvivalLaw {
         }
     }
 
-    private static void checkCounts(
+    private void checkCounts(
             final SpreadRow row,
             final int level,
             final Survival claim,
@@ -70,9 +70,15 @@ final class SurvivalLaw {
         final long[] extents = new long[MOST_LOSSES + 1];
         reported.forEach(extent -> extents[oracle.survives(extent, level)]++);
         final Survival truth = new Survival(extents[0], extents[1], extents[2], extents[3]);
-        if (!claim.equals(truth)) {
+        if (!claim.equals(truth) && (isBetter(claim, truth) || ems.stream().allMatch(em -> em.sent.isReportExact()))) {
             throw broken(row, "for " + LEVELS.get(level) + " is " + claim + ", but the reported extents have " + truth);
         }
+    }
+
+    private static boolean isBetter(final Survival claim, final Survival truth) {
+        return claim.none() < truth.none()
+                || claim.none() + claim.one() < truth.none() + truth.one()
+                || claim.none() + claim.one() + claim.two() < truth.none() + truth.one() + truth.two();
     }
 
     private static void checkDelay(

@@ -13,14 +13,13 @@ import io.stowage.codecs.Priority;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
-import io.stowage.codecs.Tier;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import org.agrona.collections.Hashing;
-import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** S17: the modes of each pool follow its own fill, elevating and pinning keep to their limits, and both layouts of a conversion count as used. */
@@ -37,16 +36,15 @@ final class TierLaw {
     /** The pools that left out a chunk at the last tick. Their limit for elevating is as of that tick. */
     private final Set<Integer> reducedPools = new HashSet<>();
 
-    private boolean isRestored;
+    private final Map<Integer, Long> fastAtNs = new HashMap<>();
 
     TierLaw(final World world, final BlockingQueries server) {
         this.world = world;
         this.server = server;
     }
 
-    /** The server no longer knows what was granted after its backup. */
-    void onRestored() {
-        isRestored = true;
+    boolean wasFastSince(final int pool, final long timeNs) {
+        return fastAtNs.getOrDefault(pool, Long.MIN_VALUE) >= timeNs;
     }
 
     void onTick(final FleetOracle oracle) {
@@ -56,18 +54,27 @@ final class TierLaw {
         for (final PoolTiersRow pool : server.poolTiers()) {
             final long usableBytes = sizes.next().performanceBytes();
             final double fill = percent(pool.performanceAllocatedBytes(), usableBytes);
-            final double unpinned =
-                    percent(pool.performanceAllocatedBytes() - pool.pinnedBytes(), usableBytes - pool.pinnedBytes());
-            final DrainMode least = unpinned > 0 && fill >= FAST_PERCENT
-                    ? DrainMode.FAST
-                    : unpinned >= NORMAL_PERCENT
-                            ? DrainMode.NORMAL
-                            : unpinned >= SLOW_PERCENT ? DrainMode.SLOW : DrainMode.OFF;
+            final DrainMode least = leastMode(pool, usableBytes);
             require(pool.drain().value() >= least.value(), pool + " should be in the mode " + least);
             require(pool.drain() != DrainMode.FAST || fill >= FAST_END_PERCENT, pool + " still sinks active data");
             require(!pool.elevate() || fill < ELEVATE_PERCENT, pool + " still allows elevating");
             world.seen.add("sink mode: " + pool.drain());
+            if (pool.drain() == DrainMode.FAST) {
+                fastAtNs.put(pool.pool(), world.nowNs());
+            }
         }
+    }
+
+    /** The mode that a pool must at least be in. */
+    static DrainMode leastMode(final PoolTiersRow pool, final long usableBytes) {
+        final double unpinned =
+                percent(pool.performanceAllocatedBytes() - pool.pinnedBytes(), usableBytes - pool.pinnedBytes());
+        if (unpinned > 0 && percent(pool.performanceAllocatedBytes(), usableBytes) >= FAST_PERCENT) {
+            return DrainMode.FAST;
+        }
+        return unpinned >= NORMAL_PERCENT
+                ? DrainMode.NORMAL
+                : unpinned >= SLOW_PERCENT ? DrainMode.SLOW : DrainMode.OFF;
     }
 
     private void noteReducedPools(final FleetOracle oracle) {
@@ -85,6 +92,9 @@ final class TierLaw {
         final AllocatedItem answer = AllocatedItem.listOf(new ReserveForAllocationReplyDecoder()
                         .wrapAndApplyHeader(new UnsafeBuffer(reply), 0, new MessageHeaderDecoder()))
                 .getFirst();
+        if (answer.locations().isEmpty()) {
+            return;
+        }
         final List<Integer> granted = answer.locations().getFirst();
         noteReducedPools(oracle);
         if (item.priority() == Priority.PRIORITIZED) {
@@ -111,28 +121,16 @@ final class TierLaw {
 
     /** After each step. */
     void check(final List<ExtentApplication> ems) {
-        if (isRestored || ems.stream().allMatch(em -> em.newLayouts().isEmpty())) {
+        if (ems.stream().allMatch(em -> em.changes.isEmpty() && em.fromStock.isEmpty())) {
             return;
         }
-        final Long2LongCounterMap bytes = new Long2LongCounterMap(0);
-        for (final ExtentApplication em : ems) {
-            final List<ExtentRecord> layouts = new ArrayList<>(em.table().values());
-            layouts.addAll(em.newLayouts());
-            for (final ExtentRecord layout : layouts) {
-                layout.parts()
-                        .forEach(part ->
-                                bytes.addAndGet(key(part.chunk, layout.kind().tier()), ExtentRecord.SEGMENT_BYTES));
-            }
-        }
+        final HeldSpace held = new HeldSpace(ems);
         for (final SpaceRow row : server.space()) {
-            if (row.allocated() < bytes.get(key(row.chunk(), row.tier()))) {
-                throw new InvariantBroken("S17", "not all layouts are counted in " + row);
+            if (HeldSpace.counted(row) < held.bytes(row)) {
+                throw new InvariantBroken(
+                        "S17", "layouts and stocks of " + held.bytes(row) + " bytes are not all counted in " + row);
             }
         }
-    }
-
-    private static long key(final int chunk, final Tier tier) {
-        return Hashing.compoundKey(chunk, tier.value());
     }
 
     private static double percent(final long part, final long whole) {

@@ -44,6 +44,10 @@ import java.util.zip.ZipEntry;
  * These are the public classes of the client, and those of the codecs that their signatures mention.
  */
 final class SdkJar {
+    /** Public only for the simulator. */
+    private static final Set<String> INTERNAL =
+            Set.of("io/stowage/client/keeper/Keeper", "io/stowage/client/keeper/KeeperSettings");
+
     private static final Pattern OURS = Pattern.compile("L(io/stowage/[\\w/$]+)");
     private static final ClassFile CLASS_FILE = ClassFile.of(ClassFile.DebugElementsOption.DROP_DEBUG);
 
@@ -93,7 +97,7 @@ final class SdkJar {
                 final ClassModel type = CLASS_FILE.parse(Files.readAllBytes(file));
                 final String name = type.thisClass().asInternalName();
                 // Classes within classes are mentioned by these.
-                if (type.flags().has(AccessFlag.PUBLIC) && name.indexOf('$') < 0) {
+                if (type.flags().has(AccessFlag.PUBLIC) && name.indexOf('$') < 0 && !INTERNAL.contains(name)) {
                     mentioned.add(name);
                 }
             }

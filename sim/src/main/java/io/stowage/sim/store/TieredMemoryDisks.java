@@ -1,5 +1,10 @@
-package io.stowage.client.keeper;
+package io.stowage.sim.store;
 
+import io.stowage.client.keeper.Chunk;
+import io.stowage.client.keeper.Conversion;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.StoredSegment;
+import io.stowage.client.keeper.TieredDisks;
 import io.stowage.codecs.Tier;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,13 +12,13 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
 /** {@link MemoryDisks} that convert extents. They write one new segment after another, so that a crash may leave any number of them. */
-final class TieredMemoryDisks extends MemoryDisks implements TieredDisks {
-    final List<Conversion> conversions = new ArrayList<>();
+public final class TieredMemoryDisks extends MemoryDisks implements TieredDisks {
+    public final List<Conversion> conversions = new ArrayList<>();
 
     /** Those that have not been answered. */
-    final List<Conversion> running = new ArrayList<>();
+    public final List<Conversion> running = new ArrayList<>();
 
-    TieredMemoryDisks(final Random random) {
+    public TieredMemoryDisks(final Random random) {
         super(random);
     }
 
@@ -33,7 +38,7 @@ final class TieredMemoryDisks extends MemoryDisks implements TieredDisks {
     }
 
     @Override
-    void forgetCalls() {
+    public void forgetCalls() {
         super.forgetCalls();
         running.clear();
     }

@@ -1,6 +1,8 @@
-package io.stowage.client.keeper;
+package io.stowage.sim.store;
 
-import io.stowage.client.keeper.MemoryDisks.Disk;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.Segment;
+import io.stowage.sim.store.MemoryDisks.Disk;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

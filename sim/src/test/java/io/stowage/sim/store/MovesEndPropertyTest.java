@@ -1,11 +1,14 @@
-package io.stowage.client.keeper;
+package io.stowage.sim.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.DrainRow;
-import io.stowage.client.keeper.MoveOracle.Site;
+import io.stowage.client.keeper.Copy;
+import io.stowage.client.keeper.ExtentKind;
+import io.stowage.client.keeper.Segment;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.Feasibility;
+import io.stowage.sim.store.MoveOracle.Site;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

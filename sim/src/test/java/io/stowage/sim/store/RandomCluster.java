@@ -1,12 +1,15 @@
-package io.stowage.client.keeper;
+package io.stowage.sim.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.BalanceRow;
-import io.stowage.client.keeper.MoveOracle.Site;
+import io.stowage.client.keeper.Copy;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentKind;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
+import io.stowage.sim.store.MoveOracle.Site;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

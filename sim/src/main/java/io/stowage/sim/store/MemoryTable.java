@@ -1,5 +1,7 @@
-package io.stowage.client.keeper;
+package io.stowage.sim.store;
 
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentTable;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
@@ -10,14 +12,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** An application's table. What was only raised is lost with a restart. */
-class MemoryTable implements ExtentTable {
-    final Set<Long> deleted = new HashSet<>();
-    boolean isFull;
+public class MemoryTable implements ExtentTable {
+    public final Set<Long> deleted = new HashSet<>();
+    public boolean isFull;
 
     private final Map<Long, Extent> saved = new TreeMap<>();
     private final Map<Long, Extent> extents = new TreeMap<>();
 
-    MemoryTable asOnDisk() {
+    public MemoryTable asOnDisk() {
         final MemoryTable copy = emptyLikeThis();
         copy.saved.putAll(saved);
         copy.extents.putAll(saved);
@@ -25,11 +27,11 @@ class MemoryTable implements ExtentTable {
         return copy;
     }
 
-    MemoryTable emptyLikeThis() {
+    public MemoryTable emptyLikeThis() {
         return new MemoryTable();
     }
 
-    void raise(final Extent extent) {
+    public void raise(final Extent extent) {
         extents.put(extent.id(), extent);
     }
 

@@ -7,6 +7,10 @@ import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
+import io.stowage.sim.store.MemoryTable;
+import io.stowage.sim.store.Require;
+import io.stowage.sim.store.Store;
+import io.stowage.sim.store.TieredMemoryDisks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -55,7 +59,7 @@ final class PolicyCluster implements AutoCloseable {
 
     private final class Table extends MemoryTable {
         @Override
-        MemoryTable emptyLikeThis() {
+        public MemoryTable emptyLikeThis() {
             return new Table();
         }
 

@@ -1,4 +1,4 @@
-package io.stowage.client.keeper;
+package io.stowage.sim.store;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.SpaceRow;
@@ -7,8 +7,13 @@ import io.stowage.client.blocking.StopRequest;
 import io.stowage.client.blocking.StopResult;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameSink;
-import io.stowage.client.keeper.MemoryDisks.Disk;
-import io.stowage.client.keeper.MemoryDisks.Name;
+import io.stowage.client.keeper.Chunk;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentKind;
+import io.stowage.client.keeper.ExtentPolicy;
+import io.stowage.client.keeper.Keeper;
+import io.stowage.client.keeper.KeeperSettings;
+import io.stowage.client.keeper.KeeperStatus;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.SpaceClass;
@@ -33,6 +38,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.RulesLevel;
+import io.stowage.sim.store.MemoryDisks.Disk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,63 +60,57 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A block store in one thread, on a clock of its own: the real engine, protocol and keeper, with table and disks in memory. Each disk is a node, unless one is named. */
-final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
-    static final long MIB = 1 << 20;
-    static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
-    static final int THIN = SpaceClass.of(Tier.CAPACITY, Provision.THIN, Priority.NORMAL);
-    static final ExtentKind REPLICAS = ExtentKind.replicas(THICK, MIB, 3);
-    static final long LOST_AFTER_MS = 60_000;
-    static final long COMPARE_MS = 120_000;
-    static final int EM = 7;
+public final class Store extends MemoryApplication implements AutoCloseable, FrameSink, LocalEngine.Observer {
+    public static final long MIB = 1 << 20;
+    public static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
+    public static final int THIN = SpaceClass.of(Tier.CAPACITY, Provision.THIN, Priority.NORMAL);
+    public static final ExtentKind REPLICAS = ExtentKind.replicas(THICK, MIB, 3);
+    public static final long LOST_AFTER_MS = 60_000;
+    public static final long COMPARE_MS = 120_000;
+    public static final int EM = 7;
 
     private static final long STEP_MS = 100;
     private static final long KEEP_ALIVE_MS = 2_000;
     private static final short SPARE_LOW = 1;
 
-    final MemoryDisks disks;
-    final KeeperSettings settings = new KeeperSettings();
-    final List<String> errors = new ArrayList<>();
-    final List<Chunk> heard = new ArrayList<>();
-    final Sender operator = new Sender(Role.OPERATOR, 0, 1, 1);
+    public final List<String> errors = new ArrayList<>();
+    public final List<Chunk> heard = new ArrayList<>();
+    public final Sender operator = new Sender(Role.OPERATOR, 0, 1, 1);
 
     /** What each disk measures of its thin segments. */
-    long thinUsedBytes;
+    public long thinUsedBytes;
 
     /** And so much more for each segment that it has. */
-    long thinBytesPerSegment;
+    public long thinBytesPerSegment;
 
     /** Where disks stand that register from now on. */
-    String rack = "r";
+    public String rack = "r";
 
-    String zone = "z";
+    public String zone = "z";
 
-    String pool = "";
+    public String pool = "";
 
     /** The size of their PERFORMANCE tier. */
-    long fastBytes;
+    public long fastBytes;
 
     /** Until then no frame of the keeper reaches the server. */
-    long delayedUntilNs;
+    public long delayedUntilNs;
 
     /** Sees the frames of the keeper's session, and may change them. */
-    Tap tap = new Tap() {};
+    public Tap tap = new Tap() {};
 
     /** Segments for which a reposition was asked, counted with each request. */
-    long askedRepositions;
+    public long askedRepositions;
 
     /** Those of them that were for balance. */
-    long askedForBalance;
+    public long askedForBalance;
 
     /** Replies to reservations come as from a server of 0.2. */
-    boolean tellsNoReason;
+    public boolean tellsNoReason;
 
-    MemoryTable table;
-    LocalEngine server;
-    Keeper keeper;
-    ExtentProtocol protocol;
-
-    /** The generation of the last write that was answered, by extent. */
-    private final Map<Long, Long> written = new HashMap<>();
+    public LocalEngine server;
+    public Keeper keeper;
+    public ExtentProtocol protocol;
 
     private final Map<Integer, Long> fences = new HashMap<>();
     private final Queue<UnsafeBuffer> toServer = new ArrayDeque<>();
@@ -118,30 +118,25 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     private long nowMs;
     private long session = 100;
     private long lastExtent;
-    private long lastGeneration;
+
     private boolean isConnected;
 
-    interface Tap {
+    public interface Tap {
         default void onOffered(final UnsafeBuffer frame) {}
 
-        default void beforeServer(final UnsafeBuffer frame) {}
-
         default void beforeClient(final UnsafeBuffer frame) {}
-
-        default void afterProtocolPoll() {}
     }
 
-    Store(final int diskCount, final Random random) {
+    public Store(final int diskCount, final Random random) {
         this(diskCount, new MemoryDisks(random), new MemoryTable(), _ -> {});
     }
 
-    Store(
+    public Store(
             final int diskCount,
             final MemoryDisks disks,
             final MemoryTable table,
             final Consumer<KeeperSettings> options) {
-        this.disks = disks;
-        this.table = table;
+        super(disks, table);
         settings.compareIntervalNs = TimeUnit.MILLISECONDS.toNanos(COMPARE_MS);
         settings.chunkListener = heard::add;
         settings.maxCopies = Integer.MAX_VALUE;
@@ -169,7 +164,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     }
 
     /** The server has lost its state, and knows no disk until it {@link #register}s. */
-    void loseState() {
+    public void loseState() {
         disconnect();
         server.close();
         server = newServer();
@@ -178,7 +173,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     }
 
     /** The server is killed, and comes back with its state after a while. */
-    void restartServer(final long awayMs) {
+    public void restartServer(final long awayMs) {
         disconnect();
         final ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
         server.engine()
@@ -197,17 +192,17 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
         connect();
     }
 
-    void configure(final ConfigKey key, final long value) {
+    public void configure(final ConfigKey key, final long value) {
         server.require(server.configure(operator, key, value));
     }
 
-    Disk addDisk() {
+    public Disk addDisk() {
         final int port = disks.all.size() + 1;
         disks.all.put(port, new Disk());
         return register(port);
     }
 
-    Disk addDisk(final int node, final long bytes) {
+    public Disk addDisk(final int node, final long bytes) {
         final int port = disks.all.size() + 1;
         final Disk disk = new Disk();
         disk.bytes = bytes;
@@ -216,7 +211,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     }
 
     /** The disk at a port gets whatever id is next. */
-    Disk register(final int port) {
+    public Disk register(final int port) {
         return register(port, port);
     }
 
@@ -255,7 +250,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     }
 
     /** Corrects the location of the node of a chunk. */
-    void moveNode(final int chunk, final String toZone, final String toRack) {
+    public void moveNode(final int chunk, final String toZone, final String toRack) {
         server.require(server.submit(server.begin(new MoveNodeEncoder(), operator)
                 .node(chunk)
                 .zone(toZone)
@@ -263,18 +258,18 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
                 .encodedLength()));
     }
 
-    SpreadRow spread() {
+    public SpreadRow spread() {
         return queries().safety().spread().getFirst();
     }
 
     /** One request of an operator; nodes have the ids of their chunks. */
-    StopResult checkStop(final long owner, final StopMode mode, final List<Integer> nodes) {
+    public StopResult checkStop(final long owner, final StopMode mode, final List<Integer> nodes) {
         return queries()
                 .safety()
                 .checkStop(new StopRequest(owner, mode, mode == StopMode.CHECK ? 60_000 : 600_000, "test", 0, nodes));
     }
 
-    BlockingQueries queries() {
+    public BlockingQueries queries() {
         return BlockingQueries.over((frame, length) -> {
             server.address(new CommandHeaderEncoder().wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH), operator);
             server.send(operator.sessionId(), frame, length);
@@ -297,7 +292,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     }
 
     /** The extent manager is killed, and starts with a table. */
-    void restart(final MemoryTable found) {
+    public void restart(final MemoryTable found) {
         disconnect();
         disks.forgetCalls();
         heard.clear();
@@ -307,7 +302,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
         connect();
     }
 
-    void disconnect() {
+    public void disconnect() {
         if (isConnected) {
             isConnected = false;
             toServer.clear();
@@ -318,7 +313,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     }
 
     /** The session goes on with another leader, and the frames in flight are lost. */
-    void failOver() {
+    public void failOver() {
         if (isConnected) {
             toServer.clear();
             toClient.clear();
@@ -326,12 +321,12 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
         }
     }
 
-    void loseReplies() {
+    public void loseReplies() {
         Require.that(!toClient.isEmpty(), () -> "no reply is in flight");
         toClient.clear();
     }
 
-    void connect() {
+    public void connect() {
         if (!isConnected) {
             isConnected = true;
             protocol.onConnected(this);
@@ -390,11 +385,11 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     // Time
     // ----------------------------------------------------------------------------------------------------
 
-    long nowNs() {
+    public long nowNs() {
         return TimeUnit.MILLISECONDS.toNanos(nowMs);
     }
 
-    void pass(final long ms) {
+    public void pass(final long ms) {
         for (final long endMs = nowMs + ms; nowMs < endMs; ) {
             nowMs += STEP_MS;
             server.tick(STEP_MS);
@@ -407,21 +402,19 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
                 protocol.onFrame(frame, 0, frame.capacity(), nowNs());
             }
             for (UnsafeBuffer frame; nowNs() >= delayedUntilNs && (frame = toServer.poll()) != null; ) {
-                tap.beforeServer(frame);
                 server.send(session, frame, frame.capacity());
             }
             protocol.poll(nowNs());
-            tap.afterProtocolPoll();
             keeper.poll(protocol, nowNs());
         }
     }
 
     /** Whether the session is up, and no frame is in flight. */
-    boolean isQuiet() {
+    public boolean isQuiet() {
         return isConnected && toServer.isEmpty() && toClient.isEmpty();
     }
 
-    void await(final String what, final BooleanSupplier isSo) {
+    public void await(final String what, final BooleanSupplier isSo) {
         for (final long endMs = nowMs + 10 * COMPARE_MS; !isSo.getAsBoolean(); pass(STEP_MS)) {
             Require.that(
                     nowMs < endMs,
@@ -432,16 +425,16 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     // The application
     // ----------------------------------------------------------------------------------------------------
 
-    CompletableFuture<Extent> allocate(final ExtentKind kind) {
+    public CompletableFuture<Extent> allocate(final ExtentKind kind) {
         return keeper.allocate(nextId(), ExtentPolicy.of(kind), nowNs());
     }
 
-    long nextId() {
+    public long nextId() {
         return ++lastExtent;
     }
 
     /** New extents, each written once. */
-    List<Extent> fill(final int count, final ExtentKind kind) {
+    public List<Extent> fill(final int count, final ExtentKind kind) {
         final List<CompletableFuture<Extent>> asked = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             asked.add(allocate(kind));
@@ -451,87 +444,50 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
         return asked.stream().map(each -> extent(each.join().id())).toList();
     }
 
-    Extent extent(final long id) {
-        return Objects.requireNonNull(table.extent(id));
-    }
-
     /** Answered where it leaves a segment to spare; else it is not made. It does not wait for copies. */
-    boolean write(final long id) {
+    public boolean write(final long id) {
         final Extent extent = extent(id);
-        final List<Disk> reached = disks.all.values().stream()
-                .filter(disk -> extent.isCurrentOn(disk.chunk) && disk.isUp && !disk.refusesWrites)
-                .filter(disk -> disk.generation(extent) >= extent.generation())
-                .toList();
+        final List<Integer> reached = writableChunks(extent);
         if (reached.size() <= extent.kind().needed()) {
             return false;
         }
-        final Extent after = extent.withGeneration(++lastGeneration);
-        reached.forEach(disk -> disk.put(extent.kind().tier(), id, after.generation()));
         try {
-            if (extent.generation() == 0) {
-                table.save(after);
-            }
-            table.raise(after);
+            writeTo(id, reached);
             for (final int chunk : extent.currentChunks()) {
-                if (reached.stream().noneMatch(disk -> disk.chunk == chunk)) {
+                if (!reached.contains(chunk)) {
                     Require.that(keeper.markStale(id, chunk, nowNs()), () -> "cannot spare a segment of " + extent);
                 }
             }
         } catch (final IOException notSaved) {
             throw new UncheckedIOException(notSaved);
         }
-        written.put(id, after.generation());
+
         return true;
     }
 
-    void delete(final long id) throws IOException {
+    public void delete(final long id) throws IOException {
         table.deleted.add(id);
-        written.remove(id);
+
         keeper.delete(protocol, id, nowNs());
     }
 
     // What has to hold
     // ----------------------------------------------------------------------------------------------------
 
-    /** Segments of an extent that the table counts on, and that have its last write. */
-    long goodSegments(final Extent extent) {
-        return disks.all.values().stream()
-                .filter(disk -> extent.isCurrentOn(disk.chunk))
-                .filter(disk -> disk.generation(extent) == written.getOrDefault(extent.id(), 0L))
-                .count();
-    }
-
     /** All extents are whole on disks that are up, these have nothing else, and the server counts just that. */
-    void awaitOrder() {
-        await("tables and disks agree", () -> keeper.status().equals(KeeperStatus.SETTLED) && isWhole() && isClean());
+    public void awaitOrder() {
+        await(
+                "tables and disks agree",
+                () -> keeper.status().equals(KeeperStatus.SETTLED)
+                        && isWhole()
+                        && orphans().isEmpty());
         await("the server counts what the table has", this::isCounted);
     }
 
-    boolean isWhole() {
+    public boolean isWhole() {
         return table.extents().stream()
                 .allMatch(extent -> goodSegments(extent) == extent.kind().segments()
                         && extent.currentChunks().stream().allMatch(chunk -> disks.of(chunk).isUp));
-    }
-
-    private boolean isClean() {
-        for (final Disk disk : disks.all.values()) {
-            if (disk.isUp && !(isClean(disk, Tier.CAPACITY) && isClean(disk, Tier.PERFORMANCE))) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private boolean isClean(final Disk disk, final Tier tier) {
-        for (final Name name : disk.files(tier).keySet()) {
-            final Extent extent = table.extent(name.extent());
-            if (extent == null
-                    || !extent.isCurrentOn(disk.chunk)
-                    || extent.kind().tier() != tier) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private boolean isCounted() {
@@ -558,13 +514,13 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
                 .sum();
     }
 
-    void enablePrefetching() {
+    public void enablePrefetching() {
         settings.maxPrefetchedExtents = 1_000;
         settings.maxPrefetchedBytes = Long.MAX_VALUE;
     }
 
     /** No byte can be promised twice: the server counts all that is in the table or in stock. */
-    void assertNothingIsUnderCounted() {
+    public void assertNothingIsUnderCounted() {
         for (final SpaceRow row : queries().space()) {
             final long reserved = row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx();
             final long held = bytes(row, _ -> true) + stockBytes(row);
@@ -575,7 +531,7 @@ final class Store implements AutoCloseable, FrameSink, LocalEngine.Observer {
     }
 
     /** What the table has in a tier of a chunk, of some space classes. */
-    long bytes(final SpaceRow row, final Predicate<Integer> classes) {
+    public long bytes(final SpaceRow row, final Predicate<Integer> classes) {
         return table.extentsOn(row.chunk()).stream()
                 .map(Extent::kind)
                 .filter(kind -> kind.tier() == row.tier() && classes.test(kind.spaceClass()))

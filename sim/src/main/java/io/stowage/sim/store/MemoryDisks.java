@@ -1,5 +1,10 @@
-package io.stowage.client.keeper;
+package io.stowage.sim.store;
 
+import io.stowage.client.keeper.Chunk;
+import io.stowage.client.keeper.Copy;
+import io.stowage.client.keeper.Disks;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.StoredSegment;
 import io.stowage.codecs.Tier;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,44 +17,44 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Disks whose calls take effect a while after they were made, and are answered a while after that. A segment's data is its generation. */
-class MemoryDisks implements Disks {
+public class MemoryDisks implements Disks {
     /** A segment's file. */
-    record Name(long extent, int chunk) {}
+    public record Name(long extent, int chunk) {}
 
     /** A disk with its daemon. */
-    static final class Disk {
-        final Map<Name, Long> files = new HashMap<>();
+    public static final class Disk {
+        public final Map<Name, Long> files = new HashMap<>();
 
         /** Those in the PERFORMANCE tier. */
-        final Map<Name, Long> fastFiles = new HashMap<>();
+        public final Map<Name, Long> fastFiles = new HashMap<>();
 
-        int chunk;
-        long incarnation = 1;
-        boolean isUp = true;
-        boolean refusesWrites;
-        boolean refusesReads;
-        boolean reportsFailure;
-        long bytes = 200 * Store.MIB;
+        public int chunk;
+        public long incarnation = 1;
+        public boolean isUp = true;
+        public boolean refusesWrites;
+        public boolean refusesReads;
+        public boolean reportsFailure;
+        public long bytes = 200 * Store.MIB;
 
         /** The size of its PERFORMANCE tier; 0: it has none. */
-        long fastBytes;
+        public long fastBytes;
 
         /** What it measures of thin data beyond that of its segments. */
-        long thinDriftBytes;
+        public long thinDriftBytes;
 
-        Map<Name, Long> files(final Tier tier) {
+        public Map<Name, Long> files(final Tier tier) {
             return tier == Tier.PERFORMANCE ? fastFiles : files;
         }
 
-        long generation(final Extent extent) {
+        public long generation(final Extent extent) {
             return files(extent.kind().tier()).getOrDefault(new Name(extent.id(), chunk), 0L);
         }
 
-        void put(final long extent, final long generation) {
+        public void put(final long extent, final long generation) {
             put(Tier.CAPACITY, extent, generation);
         }
 
-        void put(final Tier tier, final long extent, final long generation) {
+        public void put(final Tier tier, final long extent, final long generation) {
             files(tier).put(new Name(extent, chunk), generation);
         }
     }
@@ -57,40 +62,43 @@ class MemoryDisks implements Disks {
     private record Step(long atMs, Runnable action) {}
 
     /** By port. */
-    final Map<Integer, Disk> all = new TreeMap<>();
+    public final Map<Integer, Disk> all = new TreeMap<>();
 
-    final List<Copy> copies = new ArrayList<>();
-    int deletions;
-    int listings;
-    int longestMs = 300;
+    public final List<Copy> copies = new ArrayList<>();
+    public int deletions;
+    public int listings;
+    public int longestMs = 300;
 
     /** Deletions take effect, and copies are answered, so much later still. */
-    int lateMs;
+    public int lateMs;
 
     private final Random random;
     private final List<Step> steps = new ArrayList<>();
     private long nowMs;
 
-    MemoryDisks(final Random random) {
+    public MemoryDisks(final Random random) {
         this.random = random;
     }
 
-    Disk of(final int chunk) {
+    public Disk of(final int chunk) {
         return all.values().stream()
                 .filter(disk -> disk.chunk == chunk)
                 .findAny()
                 .orElseThrow();
     }
 
-    void run(final long timeMs) {
+    public void run(final long timeMs) {
         nowMs = timeMs;
+        if (steps.isEmpty()) {
+            return;
+        }
         final List<Step> due = steps.stream().filter(step -> step.atMs <= nowMs).toList();
-        steps.removeAll(due);
+        steps.removeIf(step -> step.atMs <= nowMs);
         due.forEach(step -> step.action.run());
     }
 
     /** The caller was killed: nothing of it arrives any more. */
-    void forgetCalls() {
+    public void forgetCalls() {
         steps.clear();
     }
 
@@ -109,7 +117,7 @@ class MemoryDisks implements Disks {
         return list(chunk, Tier.CAPACITY);
     }
 
-    CompletableFuture<List<StoredSegment>> list(final Chunk chunk, final Tier tier) {
+    public CompletableFuture<List<StoredSegment>> list(final Chunk chunk, final Tier tier) {
         listings++;
         return later(() -> reach(chunk).files(tier).entrySet().stream()
                 .map(file -> new StoredSegment(file.getKey().extent, file.getKey().chunk, file.getValue()))
@@ -121,7 +129,7 @@ class MemoryDisks implements Disks {
         return delete(chunk, Tier.CAPACITY, extent);
     }
 
-    CompletableFuture<?> delete(final Chunk chunk, final Tier tier, final long extent) {
+    public CompletableFuture<?> delete(final Chunk chunk, final Tier tier, final long extent) {
         return pause(lateMs)
                 .thenCompose(_ -> later(() -> {
                     // Whatever id it was written under: only the keeper's care stands between a mistake and the data.
@@ -130,14 +138,14 @@ class MemoryDisks implements Disks {
                 }));
     }
 
-    final CompletableFuture<Long> read(final List<Chunk> sources, final Extent extent) {
+    public final CompletableFuture<Long> read(final List<Chunk> sources, final Extent extent) {
         return later(() -> sources.stream()
                 .mapToLong(source -> read(reach(source), extent))
                 .min()
                 .orElseThrow());
     }
 
-    final CompletableFuture<Long> write(
+    public final CompletableFuture<Long> write(
             final Chunk chunk, final Tier tier, final Extent extent, final long generation) {
         return later(() -> {
             final Disk destination = reach(chunk);
@@ -172,7 +180,7 @@ class MemoryDisks implements Disks {
         return pause(random.nextInt(longestMs));
     }
 
-    final CompletableFuture<Boolean> pause(final int ms) {
+    public final CompletableFuture<Boolean> pause(final int ms) {
         final CompletableFuture<Boolean> over = new CompletableFuture<>();
         steps.add(new Step(nowMs + ms, () -> over.complete(true)));
         return over;

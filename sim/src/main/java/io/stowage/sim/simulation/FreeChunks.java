@@ -1,0 +1,31 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.keeper.ExtentKind;
+import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
+import java.util.List;
+
+/** The chunks that could certainly take a segment of a kind. Invariants that demand a placement rely only on these, so that they need not model every limit. */
+record FreeChunks(List<ChunkFacts> chunks) {
+    /** Those in service that stay at most half full, which is within every limit of a chunk. */
+    static FreeChunks of(final ExtentKind kind, final List<SpaceRow> space, final FleetOracle oracle) {
+        return new FreeChunks(rows(kind, space, oracle).stream()
+                .filter(row -> 2 * (row.allocated() + ExtentRecord.SEGMENT_BYTES) <= row.capacity())
+                .map(row -> oracle.chunk(row.chunk()))
+                .filter(chunk -> chunk.isInService() && !chunk.isLeaving())
+                .toList());
+    }
+
+    /** The rows of the pool and tier of a kind. */
+    static List<SpaceRow> rows(final ExtentKind kind, final List<SpaceRow> space, final FleetOracle oracle) {
+        return space.stream()
+                .filter(row -> row.capacity() > 0
+                        && row.tier() == kind.tier()
+                        && oracle.chunk(row.chunk()).pool() == kind.pool())
+                .toList();
+    }
+
+    long nodes() {
+        return chunks.stream().map(ChunkFacts::node).distinct().count();
+    }
+}

@@ -1,0 +1,49 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.keeper.Conversion;
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.Tier;
+import java.util.List;
+
+/** The nominal space that keepers hold: their tables, their stocks, and the new layouts of their running conversions. */
+final class HeldSpace {
+    private final List<ExtentApplication> ems;
+    private final int[][] segments = new int[2][SafetySimulation.CHUNKS_MAX + 1];
+
+    HeldSpace(final List<ExtentApplication> ems) {
+        this.ems = ems;
+        for (final ExtentApplication em : ems) {
+            for (final ExtentRecord extent : em.table().values()) {
+                extent.parts().forEach(part -> in(extent.kind().tier())[part.chunk]++);
+            }
+            for (final Conversion conversion : em.calls().conversions.values()) {
+                if (!conversion.isInPlace()) {
+                    conversion
+                            .destinations()
+                            .forEach(chunk -> in(conversion.target().tier())[chunk.id()]++);
+                }
+            }
+        }
+    }
+
+    private int[] in(final Tier tier) {
+        return segments[tier == Tier.CAPACITY ? 0 : 1];
+    }
+
+    /** On the chunk and in the tier of a row. */
+    long bytes(final SpaceRow row) {
+        long bytes = in(row.tier())[row.chunk()] * ExtentRecord.SEGMENT_BYTES;
+        for (int spaceClass = 0; spaceClass < SpaceClass.COUNT; spaceClass++) {
+            for (int i = 0; i < ems.size() && SpaceClass.tier(spaceClass) == row.tier(); i++) {
+                bytes += ems.get(i).keeper.prefetchedBytes(row.chunk(), spaceClass);
+            }
+        }
+        return bytes;
+    }
+
+    /** The nominal space that the server counts. */
+    static long counted(final SpaceRow row) {
+        return row.allocated() - row.thinUsed() - row.thinNewFresh() - row.thinNewAging() + row.thinNominal();
+    }
+}

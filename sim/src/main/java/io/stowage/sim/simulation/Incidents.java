@@ -1,0 +1,149 @@
+package io.stowage.sim.simulation;
+
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.codecs.Tier;
+import io.stowage.codecs.TroubleKind;
+import io.stowage.sim.simulation.ApplicationCalls.Call;
+import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** One lasting fault in a cluster that has converged. Random faults pass too quickly, and overlap too much, for invariants that give the keeper a deadline. */
+final class Incidents {
+    /** Longer than a dead chunk takes to be declared lost. */
+    private static final long LOSS_MS = 7_000;
+
+    /** A call that has failed for so long, and so often, must be a finding. */
+    private static final long FINDING_MS = 16_000;
+
+    private static final int FINDING_FAILURES = 5;
+
+    /** Longer than a heartbeat takes. */
+    private static final long REPORT_MS = 3_000;
+
+    private final World world;
+    private final SafetyFleet fleet;
+    private final List<ExtentApplication> ems;
+    private final SafetySimulation simulation;
+
+    Incidents(
+            final World world,
+            final SafetyFleet fleet,
+            final List<ExtentApplication> ems,
+            final SafetySimulation simulation) {
+        this.world = world;
+        this.fleet = fleet;
+        this.ems = ems;
+        this.simulation = simulation;
+    }
+
+    void runAny() {
+        final ChunkFacts chunk = fleet.oracle().chunk(fleet.anyChunk());
+        switch (world.below(7)) {
+            case 0 -> run("node died", () -> killNode(chunk));
+            case 1 -> run("PERFORMANCE tier drained", () -> drainTier(chunk.pool()));
+            case 2 -> run("application call kept failing", this::failCall);
+            case 3 -> run("rack in maintenance", () -> maintainRack(chunk));
+            case 4 -> run("disk failing", () -> failDisk(chunk.id()));
+            case 5 -> run("disk shrunk", () -> shrinkDisk(chunk.id()));
+            default -> run("server paused", this::pauseServer);
+        }
+    }
+
+    private void run(final String name, final Runnable incident) {
+        world.faults.add(name);
+        incident.run();
+    }
+
+    /** One call of each application throws while the rebuilds begin. */
+    private void killNode(final ChunkFacts victim) {
+        inDomain(victim, FleetOracle.NODE).forEach(chunk -> fleet.restart(chunk.id(), Integer.MAX_VALUE));
+        ems.forEach(em -> em.calls().failAlways(anyCall()));
+        simulation.pass(LOSS_MS, false);
+        ems.forEach(em -> em.calls().failAlways(null));
+        simulation.awaitRepairs();
+    }
+
+    private void drainTier(final int pool) {
+        for (final SpaceRow row : fleet.queries.space()) {
+            if (row.tier() == Tier.PERFORMANCE
+                    && row.capacity() > 0
+                    && fleet.oracle().chunk(row.chunk()).pool() == pool
+                    && world.chance(800)) {
+                fleet.give("removeChunk", "'chunk':" + row.chunk());
+            }
+        }
+        simulation.awaitRepairs();
+    }
+
+    /** S25: whatever keeps failing is a finding. */
+    private void failCall() {
+        ems.forEach(em -> em.calls().failAlways(anyCall()));
+        fleet.give("removeChunk", "'chunk':" + fleet.anyChunk());
+        simulation.pass(FINDING_MS + LOSS_MS, true);
+        final List<ExtentApplication> failing = ems.stream()
+                .filter(em -> em.calls().keepsFailing(FINDING_FAILURES, TimeUnit.MILLISECONDS.toNanos(FINDING_MS)))
+                .toList();
+        simulation.pass(REPORT_MS, false);
+        for (final ExtentApplication em : failing) {
+            world.seen.add("finding checked");
+            if (fleet.queries.troubles().stream()
+                    .noneMatch(row -> row.subject() == em.id
+                            && (row.kind() == TroubleKind.CALLS_FAILING || row.kind() == TroubleKind.COPIES_FAILING))) {
+                throw new InvariantBroken(
+                        "S25",
+                        "there is no finding although " + em.calls().alwaysFailing()
+                                + " keeps failing in extent manager " + em.id);
+            }
+        }
+        ems.forEach(em -> em.calls().failAlways(null));
+        simulation.awaitRepairs();
+    }
+
+    /** Meanwhile, extents are due to sink, and stocks are refilled without the rack. */
+    private void maintainRack(final ChunkFacts member) {
+        inDomain(member, FleetOracle.RACK)
+                .forEach(chunk -> simulation.setMaintenance(chunk.node(), world.timestampMs() + LOSS_MS));
+        simulation.pass(REPORT_MS, true);
+        ems.forEach(em -> em.volumes.keepOnlyCapacityKinds());
+        simulation.pass(LOSS_MS - REPORT_MS + 1_000, true);
+        useStocks();
+    }
+
+    private void failDisk(final int chunk) {
+        fleet.reportFailure(chunk);
+        simulation.await(() -> fleet.failingChunks().contains(chunk)
+                ? null
+                : new InvariantBroken("S15", "the failing chunk " + chunk + " keeps its score"));
+        useStocks();
+    }
+
+    private void shrinkDisk(final int chunk) {
+        fleet.shrink(chunk);
+        simulation.pass(1_000, false);
+        useStocks();
+    }
+
+    private void useStocks() {
+        simulation.pass(StockLaw.RECHECK_MS, false);
+        ems.forEach(ExtentApplication::allocateBurst);
+        simulation.pass(1_000, false);
+    }
+
+    /** The sessions stay open, so the keepers cannot know. */
+    private void pauseServer() {
+        ems.forEach(ExtentApplication::allocateBurst);
+        simulation.passWithoutServer(REPORT_MS);
+    }
+
+    private Call anyCall() {
+        return Call.values()[world.below(Call.values().length)];
+    }
+
+    private List<ChunkFacts> inDomain(final ChunkFacts member, final int level) {
+        return fleet.oracle().chunks().stream()
+                .filter(chunk ->
+                        chunk.domains().get(level).equals(member.domains().get(level)))
+                .toList();
+    }
+}

@@ -1,0 +1,187 @@
+package io.stowage.sim.store;
+
+import io.stowage.client.frame.CommandIdentity;
+import io.stowage.client.keeper.Chunk;
+import io.stowage.client.keeper.Disks;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentPolicy;
+import io.stowage.client.keeper.ExtentTable;
+import io.stowage.client.keeper.Keeper;
+import io.stowage.client.keeper.KeeperSettings;
+import io.stowage.client.keeper.TieredDisks;
+import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.ExtentSettings;
+import io.stowage.sim.store.MemoryDisks.Disk;
+import io.stowage.sim.store.MemoryDisks.Name;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An {@link ExtentKeeper} whose session and clock belong to the simulator, with its table and disks in memory.  Methods without a comment are those of {@link ExtentKeeper}.
+ */
+public final class SimulatedKeeper {
+    private final TieredMemoryDisks disks;
+    private final MemoryApplication application;
+    private final NanoClock clock;
+    private @Nullable Keeper keeper;
+    private @Nullable ExtentProtocol protocol;
+
+    /** The port of each chunk must be its id. Intervals are short enough for everything to happen within a minute. */
+    public SimulatedKeeper(final long seed, final int chunks, final NanoClock clock) {
+        this.clock = clock;
+        disks = new TieredMemoryDisks(new Random(seed));
+        disks.longestMs = 150;
+        for (int chunk = 1; chunk <= chunks; chunk++) {
+            disks.all.computeIfAbsent(chunk, _ -> new Disk()).chunk = chunk;
+        }
+        application = new MemoryApplication(disks, new MemoryTable());
+        final KeeperSettings settings = application.settings;
+        settings.compareIntervalNs = TimeUnit.SECONDS.toNanos(20);
+        settings.policyScanIntervalNs = TimeUnit.SECONDS.toNanos(2);
+        settings.slowIdleNs = TimeUnit.SECONDS.toNanos(8);
+        settings.normalIdleNs = TimeUnit.SECONDS.toNanos(4);
+        settings.elevationWindowNs = TimeUnit.SECONDS.toNanos(1);
+        settings.attachmentDelayNs = TimeUnit.SECONDS.toNanos(1);
+        settings.maxPrefetchedBytes = Long.MAX_VALUE;
+    }
+
+    /** The table, without faults. */
+    public ExtentTable table() {
+        return application.table;
+    }
+
+    /** The disks, without faults. */
+    public TieredDisks disks() {
+        return disks;
+    }
+
+    /** Sets the options of the next process. */
+    public void configure(final boolean balances, final int maxPrefetchedExtents, final Consumer<Chunk> chunkListener) {
+        application.settings.balances = balances;
+        application.settings.maxPrefetchedExtents = maxPrefetchedExtents;
+        application.settings.chunkListener = chunkListener;
+    }
+
+    /** Kills the process, if any, and starts another that reaches {@link #table} and {@link #disks} through these wrappers. */
+    public void start(
+            final ExtentTable wrappedTable,
+            final Disks wrappedDisks,
+            final ExtentSettings settings,
+            final CommandIdentity identity,
+            final ErrorHandler errors) {
+        disks.forgetCalls();
+        application.table = application.table.asOnDisk();
+        keeper = new Keeper(wrappedTable, wrappedDisks, application.settings, errors);
+        protocol = new ExtentProtocol(settings, keeper.ledger(), identity, keeper);
+        keeper.attach(protocol);
+    }
+
+    /** The protocol of the running process, to be connected to a network. */
+    public ExtentProtocol protocol() {
+        return Objects.requireNonNull(protocol);
+    }
+
+    private Keeper keeper() {
+        return Objects.requireNonNull(keeper);
+    }
+
+    public void poll() {
+        protocol().poll(clock.nanoTime());
+        keeper().poll(protocol(), clock.nanoTime());
+    }
+
+    public CompletableFuture<Extent> allocate(final long id, final ExtentPolicy policy) {
+        return keeper().allocate(id, policy, clock.nanoTime());
+    }
+
+    public void delete(final long id) throws IOException {
+        keeper().delete(protocol(), id, clock.nanoTime());
+        application.table.deleted.add(id);
+    }
+
+    public void touch(final long id) {
+        keeper().touch(id, clock.nanoTime());
+    }
+
+    public boolean isCopying(final long id) {
+        return keeper().isCopying(id);
+    }
+
+    public @Nullable Chunk chunk(final int id) {
+        return keeper().chunk(id);
+    }
+
+    /** Whether a placement of either kind of a policy is in stock. */
+    public boolean hasStock(final ExtentPolicy policy) {
+        return keeper().stocks().stream()
+                .anyMatch(stock -> stock.extents() > 0
+                        && (stock.kind().equals(policy.performance())
+                                || stock.kind().equals(policy.capacity()))
+                        && stock.preferredZone() == policy.preferredZone()
+                        && (stock.kind().dataShards() > 0 || stock.attachedNode() == policy.attachedNode()));
+    }
+
+    /** The size of the prefetched segments of a space class on a chunk. */
+    public long prefetchedBytes(final int chunk, final int spaceClass) {
+        return keeper().ledger().prefetchedBytes(chunk, spaceClass);
+    }
+
+    /** Carries out the disk operations that are due. */
+    public void runDisks(final IntPredicate isUp) {
+        disks.all.values().forEach(disk -> disk.isUp = isUp.test(disk.chunk));
+        disks.run(TimeUnit.NANOSECONDS.toMillis(clock.nanoTime()));
+    }
+
+    /** A future that completes after a time, unless the process is killed first. */
+    public CompletableFuture<?> delay(final int ms) {
+        return disks.pause(ms);
+    }
+
+    /**
+     * Writes to an extent, unless too few of its segments can be written. The others become stale.
+     *
+     * @param missedChunk a chunk that the write does not reach; 0: none.
+     */
+    public void write(final long id, final int missedChunk) throws IOException {
+        final Extent extent = application.extent(id);
+        final List<Integer> reached = application.writableChunks(extent).stream()
+                .filter(chunk -> chunk != missedChunk)
+                .toList();
+        if (reached.size() >= extent.kind().needed()) {
+            for (final int chunk : extent.currentChunks()) {
+                if (!reached.contains(chunk) && !keeper().markStale(id, chunk, clock.nanoTime())) {
+                    return;
+                }
+            }
+            application.writeTo(id, reached);
+        }
+    }
+
+    /** Erases a written segment from its disk; false if that alone might lose the extent. */
+    public boolean wipe(final long id, final int chunk) {
+        final Extent extent = application.extent(id);
+        return extent.generation() > 0
+                && goodSegments(id) > extent.kind().needed()
+                && !isCopying(id)
+                && disks.of(chunk).files(extent.kind().tier()).remove(new Name(id, chunk)) != null;
+    }
+
+    /** How many current segments of an extent have its last acknowledged write. */
+    public long goodSegments(final long id) {
+        return application.goodSegments(application.extent(id));
+    }
+
+    /** The extents that have a segment on a running disk that is not current in the table. */
+    public List<Long> extentsWithOrphans() {
+        return application.orphans().stream().map(Name::extent).sorted().toList();
+    }
+}
