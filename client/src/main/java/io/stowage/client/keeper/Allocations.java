@@ -198,14 +198,12 @@ final class Allocations {
     private int serveOverdue() {
         int work = 0;
         for (Wish wish; work < WISHES_PER_POLL / 2 && (wish = overdue.next(nowNs)) != null; work++) {
-            if (wish.result.isDone() || !wish.equals(wishes.get(wish.id)) || books.extent(wish.id) != null) {
-                continue;
+            if (wish.result.isDone() || !wish.equals(wishes.get(wish.id)) ) { continue;
             }
             wish.isOverdue = true;
             if (repliedAtNs == null || nowNs - repliedAtNs >= OVERDUE_NS) {
                 prefetcher.onOverdue();
-            }
-            if (takeFromStock(wish)) {
+            } if (isNew(wish.id) && takeFromStock(wish)) {
                 wishes.remove(wish.id, wish);
             } else {
                 overdue.add(wish, nowNs + OVERDUE_NS);
@@ -274,7 +272,8 @@ final class Allocations {
             final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
         repliedAtNs = nowNs;
         final Wish wish = asked.remove(correlationId);
-        if (wish == null || wish.result.isDone()) {
+        // An overdue one may have been served from stock, with a save whose outcome was not known.
+if (wish == null || wish.result.isDone() || (wish.isOverdue && !isNew(wish.id))) {
             askAgain(wish, 0);
             return ReserveAction.ABANDON;
         }
