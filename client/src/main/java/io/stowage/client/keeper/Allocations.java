@@ -198,12 +198,14 @@ final class Allocations {
     private int serveOverdue() {
         int work = 0;
         for (Wish wish; work < WISHES_PER_POLL / 2 && (wish = overdue.next(nowNs)) != null; work++) {
-            if (wish.result.isDone() || !wish.equals(wishes.get(wish.id)) ) { continue;
+            if (wish.result.isDone() || !wish.equals(wishes.get(wish.id))) {
+                continue;
             }
             wish.isOverdue = true;
             if (repliedAtNs == null || nowNs - repliedAtNs >= OVERDUE_NS) {
                 prefetcher.onOverdue();
-            } if (isNew(wish.id) && takeFromStock(wish)) {
+            }
+            if (isNew(wish.id) && takeFromStock(wish)) {
                 wishes.remove(wish.id, wish);
             } else {
                 overdue.add(wish, nowNs + OVERDUE_NS);
@@ -273,7 +275,7 @@ final class Allocations {
         repliedAtNs = nowNs;
         final Wish wish = asked.remove(correlationId);
         // An overdue one may have been served from stock, with a save whose outcome was not known.
-if (wish == null || wish.result.isDone() || (wish.isOverdue && !isNew(wish.id))) {
+        if (wish == null || wish.result.isDone() || (wish.isOverdue && !isNew(wish.id))) {
             askAgain(wish, 0);
             return ReserveAction.ABANDON;
         }

@@ -21,14 +21,18 @@ class KeeperOverdueTest {
     private final MemoryTable table = new MemoryTable() {
         @Override
         public @Nullable Extent extent(final long id) {
-            if (lookupThrows) { throw new IllegalStateException("no connection"); }
+            if (lookupThrows) {
+                throw new IllegalStateException("no connection");
+            }
             return super.extent(id);
         }
 
         @Override
         public void save(final Extent extent) throws IOException {
             super.save(extent);
-            if (saveThrows) { throw new IllegalStateException("commit timed out"); }
+            if (saveThrows) {
+                throw new IllegalStateException("commit timed out");
+            }
         }
     };
 
@@ -37,12 +41,15 @@ class KeeperOverdueTest {
     void shouldPlaceTheExtentOnce(final boolean failsInSave) {
         try (Store store = new Store(0, new TieredMemoryDisks(new Random(1)), table, _ -> {})) {
             store.fastBytes = 200 * Store.MIB;
-            for (int i = 0; i < 4; i++) { store.addDisk(); }
+            for (int i = 0; i < 4; i++) {
+                store.addDisk();
+            }
             store.enablePrefetching();
             store.fill(1, Store.REPLICAS);
             store.pass(5_000);
             store.delayedUntilNs = store.nowNs() + TimeUnit.SECONDS.toNanos(3);
-            final CompletableFuture<Extent> result = store.keeper.allocate(store.nextId(), ExtentPolicy.tiered(PolicyCluster.FAST, Store.REPLICAS), store.nowNs());
+            final CompletableFuture<Extent> result = store.keeper.allocate(
+                    store.nextId(), ExtentPolicy.tiered(PolicyCluster.FAST, Store.REPLICAS), store.nowNs());
             store.pass(200);
 
             lookupThrows = !failsInSave;
@@ -52,7 +59,8 @@ class KeeperOverdueTest {
             saveThrows = false;
             store.pass(5_000);
 
-            assertThat(result).isCompletedWithValueMatching(extent -> extent.kind().equals(Store.REPLICAS));
+            assertThat(result)
+                    .isCompletedWithValueMatching(extent -> extent.kind().equals(Store.REPLICAS));
             store.awaitOrder();
         }
     }
