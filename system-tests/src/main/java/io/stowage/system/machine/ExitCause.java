@@ -9,7 +9,7 @@ public enum ExitCause {
     FULL_DISK("full|space"),
     READ_ONLY_DISK("read-only"),
     SHARED_MEMORY("shared memory|/dev/shm"),
-    FOREIGN_DIRECTORY("(another|different|other|earlier) cluster|identity|restore"),
+    FOREIGN_DIRECTORY("a majority of the members belongs to .* is the wrong data directory"),
     DNS("resolve|DNS");
 
     private static final Pattern ERROR_LINE = Pattern.compile("stowage: \\S.*");
