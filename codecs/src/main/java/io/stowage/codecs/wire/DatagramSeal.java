@@ -76,7 +76,12 @@ public final class DatagramSeal {
             return false;
         }
         compute(datagram, length);
-        if (!Arrays.equals(computed, 0, SEAL_LENGTH, datagram, SEAL_OFFSET, SEAL_OFFSET + SEAL_LENGTH)) {
+        // In constant time, so that the duration does not reveal how many bytes match.
+        int difference = 0;
+        for (int i = 0; i < SEAL_LENGTH; i++) {
+            difference |= computed[i] ^ datagram[SEAL_OFFSET + i];
+        }
+        if (difference != 0) {
             return false;
         }
         received = sequence;

@@ -11,9 +11,9 @@ import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.lifecycle.ResourceStack;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.OptionalInt;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -144,7 +144,7 @@ public final class HostDirectory {
     public static void markDiverged(final Path directory, final String what) {
         final Path mark = directory.resolve(DIVERGED);
         try {
-            Files.writeString(mark, what + '\n', StandardCharsets.UTF_8);
+            DurableFiles.write(mark, what + '\n', StandardOpenOption.CREATE);
         } catch (final IOException e) {
             LOGGER.error("cannot write the marker file {}: {}; do not start this member again", mark, e.getMessage());
         }

@@ -4,6 +4,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.server.journal.JournalDurability;
 import io.stowage.server.journal.JournalException;
+import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.replay.ReplayProgress;
 import java.nio.file.Path;
@@ -66,6 +67,9 @@ public final class SnapshotMaker {
             final long from = restored.engine().position();
             try (Engine engine = restored.engine()) {
                 return goOn(engine, restored.warnings(), progress);
+            } catch (final JournalFailedException e) {
+                // A second flush could succeed without writing anything.
+                throw e;
             } catch (final JournalException e) {
                 restored = start.get();
                 if (restored.engine().position() <= from) {

@@ -8,9 +8,11 @@ import io.stowage.engine.Limits;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
 import io.stowage.server.journal.JournalException;
+import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.journal.JournalRetention;
 import io.stowage.server.journal.JournalStat;
 import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.replay.ReplayProgress;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -68,6 +70,32 @@ class SnapshotMakerTest {
         // then
         assertThat(made.file().position()).isEqualTo(JournalStat.of(directory).lastPosition());
         assertThat(made.replayed()).isEqualTo(COMMANDS);
+    }
+
+    @Test
+    void shouldNotRetryAfterAFailedFlush() {
+        // Enough entries for one progress report, through which the failure is injected.
+        try (Journal journal = Journal.open(new Journal.Context()
+                .directory(directory)
+                .syncLevel(SyncLevel.PROCESS)
+                .reserveBytes(0)
+                .minFreeBytes(0))) {
+            final UnsafeBuffer command = new UnsafeBuffer(new byte[8]);
+            for (int i = 0; i < JournalReplay.PROGRESS_INTERVAL; i++) {
+                journal.appender().beginBatch(i);
+                journal.appender().append(1, 0, command, 0, command.capacity());
+                journal.appender().commit();
+            }
+        }
+        final SnapshotStore store = new SnapshotStore(directory);
+        final Deque<SnapshotStore.Restored> starts = new ArrayDeque<>(List.of(store.restore(Limits.small())));
+        new SnapshotMaker(directory, Limits.small()).make(ReplayProgress.NONE);
+        final SnapshotMaker maker = new SnapshotMaker(directory, store, starts::remove);
+
+        assertThatThrownBy(() -> maker.make((_, _, _) -> {
+                    throw new JournalFailedException("flush failed", null);
+                }))
+                .isInstanceOf(JournalFailedException.class);
     }
 
     @Test
