@@ -220,21 +220,24 @@ final class Books {
             });
         } catch (final IOException failure) {
             if (table.isInDoubt(after.id()) && before.kind().equals(after.kind())) {
-                addToIndex(currentInBoth(before, after));
+                indexCommonSegments(before, after);
             }
             throw failure;
         }
     }
 
     /** Spread reports and stop checks must hold whichever of the two the table has. */
-    private static Extent currentInBoth(final Extent before, final Extent after) {
-        return new Extent(
+    private void indexCommonSegments(final Extent before, final Extent after) {
+        final Extent common = new Extent(
                 before.id(),
                 before.kind(),
                 before.generation(),
                 before.segments().stream()
                         .map(each -> new Segment(each.chunk(), each.isStale() || !after.isCurrentOn(each.chunk())))
                         .toList());
+        if (common.currentChunks().size() >= common.kind().needed()) {
+            addToIndex(common);
+        }
     }
 
     private void drop(final ExtentProtocol protocol, final Extent extent, final Segment segment) {

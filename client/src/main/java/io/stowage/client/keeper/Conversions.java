@@ -149,16 +149,18 @@ final class Conversions {
         nowNs = timeNs;
         hasNews = false;
         int work = 0;
-        boolean isRebuilding = repairs.isRebuilding();
+        int rebuilds = 0;
         for (final ConversionJob job : jobs.values().stream()
                 .sorted(Comparator.comparing(each -> each.plan.cause()))
                 .toList()) {
             // The application may end a job from within a call of an earlier one.
-            work += jobs.containsKey(job.extent) && step(protocol, job, isRebuilding) ? 1 : 0;
-            isRebuilding |= job.plan.cause() == Cause.REBUILD
-                    && job.state == State.RUNNING
-                    && retries.failures(job.extent) == 0;
+            work += jobs.containsKey(job.extent) && step(protocol, job, rebuilds > 0 || repairs.isRebuilding()) ? 1 : 0;
+            rebuilds +=
+                    job.plan.cause() == Cause.REBUILD && job.state == State.RUNNING && retries.failures(job.extent) == 0
+                            ? 1
+                            : 0;
         }
+        protocol.repositions().rebuildingInOtherTier(rebuilds);
         slots.report(protocol);
         return work;
     }

@@ -94,6 +94,7 @@ public final class RepositionQueue {
     private int underWay;
 
     private int unrecoverable;
+    private int inOtherTier;
     private long slotsNeeded;
     private long added;
     private boolean isTurnUnderWay;
@@ -122,6 +123,15 @@ public final class RepositionQueue {
                     "the number of concurrent repositions must be at least 1, found " + segments);
         }
         maxRunning = segments;
+    }
+
+    /**
+     * Sets how many refused segments are being rebuilt by a conversion to the other tier. They stay in the queue and count as missing, but not as waiting for space.
+     *
+     * @param segments 0 by default.
+     */
+    public void rebuildingInOtherTier(final int segments) {
+        inOtherTier = segments;
     }
 
     /**
@@ -199,7 +209,7 @@ public final class RepositionQueue {
                 .missingOneLeft(missing[1])
                 .missingMoreLeft(missing[2])
                 .waitingForSlot(waiting[Wait.SLOT.ordinal()])
-                .waitingForSpace(waiting[Wait.SPACE.ordinal()])
+                .waitingForSpace(Math.max(0, waiting[Wait.SPACE.ordinal()] - inOtherTier))
                 .slotsNeeded(slotsNeeded)
                 .unrecoverable(unrecoverable);
     }

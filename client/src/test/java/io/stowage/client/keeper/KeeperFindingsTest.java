@@ -63,7 +63,8 @@ class KeeperFindingsTest {
         cluster.fill(80, ExtentPolicy.of(Store.REPLICAS));
         cluster.addNodes(1, 100, 0);
         cluster.disks.of(4).refusesWrites = true;
-        store.await("it is reported", () -> !store.queries().troubles().isEmpty());
+        store.await("balance begins", () -> !cluster.disks.copies.isEmpty());
+        store.pass(90_000);
 
         assertReported(store, TroubleKind.CALLS_FAILING, ApplicationCall.COPY.value(), 4);
         cluster.disks.of(4).refusesWrites = false;

@@ -58,6 +58,19 @@ class KeeperOtherTierTest {
     }
 
     @Test
+    void shouldNotReportARebuildAsStuckWhileItRunsInTheOtherTier() {
+        addTiers(3);
+        cluster.fill(2, TIERED);
+        cluster.disks.lateMs = 30_000;
+        cluster.disks.of(1).isUp = false;
+        store.await("both run", () -> cluster.disks.running.size() == 2);
+        store.pass(10_000);
+
+        assertThat(store.queries().recovery().getFirst().missingOneLeft()).isEqualTo(2);
+        assertThat(store.queries().recovery().getFirst().waitingForSpace()).isZero();
+    }
+
+    @Test
     void shouldNotReadAStaleSegment() {
         addTiers(3);
         final long id = cluster.fill(1, TIERED).getFirst();

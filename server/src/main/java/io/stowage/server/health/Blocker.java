@@ -26,7 +26,7 @@ public record Blocker(int em, Cause cause, String detail) {
                 "bring back the unresponsive chunks; 'stowage health' names them"),
         NO_SPACE(
                 "finds no free space or no source for some segments",
-                "add a disk or a node, or end a maintenance ('stowage explain' says which)"),
+                "add a disk or a node, or end a maintenance ('stowage explain' says which); extents whose policy allows another tier move there"),
         SPREAD_AWAITED(
                 "waits to keep the spread: the chunks that should get its segments are in maintenance, unresponsive or starting",
                 "bring them back, or end their maintenance ('stowage health' names them); drain them too if they stay away"),

@@ -161,7 +161,7 @@ public enum HealthCode {
     /** Removals that stand still. */
     REMOVAL_STUCK(
             "Chunks are being removed, but an extent manager with data there is unresponsive or is not copying, or nothing has moved for five minutes.",
-            "start the extent manager if it is unresponsive; otherwise check its log. Add chunks if there is no free space elsewhere; 'stowage chunk cancel-removal CHUNK' keeps the chunk",
+            "start the extent manager if it is unresponsive; otherwise check its log. Add chunks if there is no free space elsewhere, or allow the pool's other tier in the extents' policies; 'stowage chunk cancel-removal CHUNK' keeps the chunk",
             Level.WARN),
     /** Removals that wait for the operator. */
     CHUNK_EMPTIED(
@@ -211,7 +211,7 @@ public enum HealthCode {
     /** Segments that cannot be rebuilt. */
     RECOVERY_STUCK(
             "None of the missing segments can be rebuilt now: all wait for space, a separate domain or a chunk to read from.",
-            "add chunks, or bring back the unresponsive ones; 'stowage em slots' shows which extent managers are waiting",
+            "add chunks, bring back the unresponsive ones, or allow the pool's other tier in the extents' policies; 'stowage em slots' shows which extent managers are waiting",
             Level.WARN),
     /** Segments without enough sources. */
     DATA_LOST(

@@ -2,6 +2,7 @@ package io.stowage.tools.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.common.status.DrainContract;
 import io.stowage.common.status.Glance;
 import io.stowage.common.status.StatusPage;
 import io.stowage.common.text.Json;
@@ -80,6 +81,21 @@ class TierStatusTest {
         assertThat(glance.locality())
                 .singleElement()
                 .satisfies(tile -> assertThat(tile).containsEntry("headline", "92.0 %"));
+    }
+
+    @Test
+    void shouldPointToTheOtherTierWhileOneStaysAfterADrain() {
+        hold(100, 62, 0);
+        final Fleet fleet = Fleet.of(site.queries);
+
+        assertThat(DrainContract.of(site.queries, fleet, List.of(1, 2, 3))
+                        .lack()
+                        .orElseThrow())
+                .contains("A forced drain moves extents to the CAPACITY tier");
+        assertThat(DrainContract.of(site.queries, fleet, List.of(1, 2, 3, 4, 5, 6))
+                        .lack()
+                        .orElseThrow())
+                .doesNotContain("forced");
     }
 
     @Test

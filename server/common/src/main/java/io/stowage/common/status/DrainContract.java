@@ -4,7 +4,10 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.DrainFillRow;
 import io.stowage.client.blocking.DrainRow;
 import io.stowage.client.blocking.DrainShortfallRow;
+import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Feasibility;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Tier;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Fleet;
@@ -248,6 +251,21 @@ public final class DrainContract {
 
     /** What a drain that is not feasible lacks, and what helps. */
     private String lack(final DrainRow row) {
+        final Tier other = row.tier() == Tier.CAPACITY ? Tier.PERFORMANCE : Tier.CAPACITY;
+        final boolean hasOtherTier = fleet.chunks().stream()
+                .anyMatch(chunk -> chunk.pool() == row.pool()
+                        && chunk.adminState() == AdminState.IN_USE
+                        && chunk.health() != Health.LOST
+                        && !chunks.contains(chunk.chunk())
+                        && PoolWithout.capacity(chunk, other) > 0);
+        return lackInTier(row)
+                + (hasOtherTier
+                        ? ". A forced drain moves extents to the " + other
+                                + " tier if their policy allows it, which only the extent managers know"
+                        : "");
+    }
+
+    private String lackInTier(final DrainRow row) {
         final String where = where(row);
         final boolean isUnknown = feasibility(row) == Feasibility.NOT_KNOWN;
         if (isUnknown && row.places() >= row.widest()) {
