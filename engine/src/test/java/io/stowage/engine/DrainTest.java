@@ -24,6 +24,24 @@ class DrainTest {
     }
 
     @Test
+    void shouldBoundTheFullestChunkByWhatLeavesOrSayThatItIsNotKnown() {
+        fleet.chunks(40, "a", "b", "c", "d", "e", "f", "g", "h", "i");
+        fleet.report();
+
+        assertThat(fleet.drain(1).fullestAtMostPpm()).isEqualTo(800_000);
+        assertThat(fleet.drain(1, 2).fullestAtMostPpm())
+                .isEqualTo(DrainReplyDecoder.RowsDecoder.fullestAtMostPpmNullValue());
+    }
+
+    @Test
+    void shouldBoundTheFullestChunkByOneSegmentOfEachExtent() {
+        fleet.chunks(60, "a", "b", "c", "d");
+        fleet.report();
+
+        assertThat(fleet.drain(1).fullestAtMostPpm()).isEqualTo(800_000);
+    }
+
+    @Test
     void shouldJudgeASetAsAWhole() {
         fleet.chunks(70, "a", "b", "c", "d", "e", "f");
         fleet.report();

@@ -171,7 +171,9 @@ class NodeWorkTest {
 
         assertThat(server.run("node", "drain", "n2", "--rack", "z1/r3", "--yes", "--no-wait")
                         .text())
-                .contains("2 chunks on n2, n3", "feasible  yes", "1.2 TiB in 1,200 segments", "0 B of 1.2 TiB moved");
+                .contains("2 chunks on n2, n3", "feasible  yes", "1.2 TiB in 1,200 segments", "0 B of 1.2 TiB moved")
+                .containsIgnoringWhitespaces(
+                        "the fullest chunk is at most 58.6 % full (58.6 % if the data spreads evenly)");
         assertThat(chunks("adminState")).containsExactly("IN_USE", "REMOVING", "REMOVING", "IN_USE", "IN_USE");
         assertThat(server.run("node", "drain", "n2,n3", "--cancel").text()).isEqualTo("in use again: chunks 2, 3\n");
 

@@ -52,7 +52,10 @@ public final class RulesLevel {
      */
     public static final int V0_4 = 4;
 
-    /** Version 0.5. */
+    /**
+     * Version 0.5. The modes follow the usable space. A chunk with space for only one segment frees space for a drain too.
+     * A pool name of spaces is refused, and so is placing a node while the domain table is full.
+     */
     public static final int V0_5 = 5;
 
     /** The newest level that this program knows. */

@@ -35,19 +35,23 @@ final class MoveOracle {
                 .collect(Collectors.groupingBy(Segment::chunk, Collectors.counting()));
     }
 
-    /** Whether all segments that are still readable fit on the disks that stay, in any arrangement. */
-    boolean fitsWithout(final Set<Integer> leaving) {
-        return unplaced(extent -> live(extent).size(), leaving, false) == 0;
+    /** Whether all segments that are still readable fit on the disks that stay, in any arrangement that leaves so many segments free on each. */
+    boolean fitsWithout(final Set<Integer> leaving, final int spare) {
+        return unplaced(extent -> live(extent).size(), leaving, false, spare) == 0;
     }
 
     /** Whether fewer segments can be rebuilt once some disks are emptied than while these keep theirs. */
     boolean displacesRebuilds(final Set<Integer> leaving) {
         final ToIntFunction<Extent> width = extent -> extent.segments().size();
-        return unplaced(width, leaving, false) > unplaced(width, leaving, true);
+        return unplaced(width, leaving, false, 0) > unplaced(width, leaving, true, 0);
     }
 
     /** What a maximal flow leaves over, from extents over nodes, one segment each, to disks; every cut is tried. */
-    private long unplaced(final ToIntFunction<Extent> segments, final Set<Integer> leaving, final boolean keepTheirs) {
+    private long unplaced(
+            final ToIntFunction<Extent> segments,
+            final Set<Integer> leaving,
+            final boolean keepTheirs,
+            final int spare) {
         final Map<Integer, Long> extentsBySegments = store.table.extents().stream()
                 .collect(Collectors.groupingBy(segments::applyAsInt, Collectors.counting()));
         final int nodes = sites.stream().mapToInt(Site::node).max().orElse(0);
@@ -57,7 +61,7 @@ final class MoveOracle {
             for (final Site site : sites) {
                 if ((cut & 1 << (site.node - 1)) == 0 && site.disk.isUp) {
                     over -= !leaving.contains(site.disk.chunk)
-                            ? site.segments(LIMIT_PERCENT)
+                            ? site.segments(LIMIT_PERCENT) - spare
                             : keepTheirs ? held(site) : 0;
                 }
             }

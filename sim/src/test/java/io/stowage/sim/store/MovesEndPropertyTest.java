@@ -2,7 +2,7 @@ package io.stowage.sim.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.blocking.DrainRow;
+import io.stowage.client.blocking.DrainFillRow;
 import io.stowage.client.keeper.Copy;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.Segment;
@@ -21,6 +21,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Drains and balance end on {@link RandomCluster}s, with the real engine and keeper, and agree with the {@link MoveOracle}. The properties {@code tests.seed} and
@@ -36,6 +38,7 @@ class MovesEndPropertyTest {
     private static final int START_POINTS = 5;
 
     private static final int GRAIN = 2;
+
     private static final String RETURNS = "returns after a sibling has moved";
 
     /** After the end; longer than it takes to forget a move that failed. */
@@ -46,9 +49,6 @@ class MovesEndPropertyTest {
     @Test
     void shouldEndEveryDrainThatIsCalledFeasibleAndRefuseNoneThatFits() {
         forEachCluster(false, this::drain);
-
-        assertThat(counts.getOrDefault("NOT_KNOWN", 0)).isLessThanOrEqualTo(2 + CLUSTERS * 3 / 100);
-        assertThat(counts.getOrDefault("above the preview", 0)).isLessThanOrEqualTo(1 + CLUSTERS / 50);
     }
 
     @Test
@@ -61,21 +61,38 @@ class MovesEndPropertyTest {
         forEachCluster(true, this::grow);
     }
 
+    /** In 617 the last segment found no space. In the others the fullest chunk ended over 25 points above its target. */
+    @ParameterizedTest
+    @ValueSource(ints = {129, 397, 573, 617})
+    void shouldDrainClustersThatOnceFailed(final int seed) {
+        forEachCluster(seed, 1, false, this::drain);
+    }
+
     private void forEachCluster(final boolean isThin, final BiConsumer<RandomCluster, Random> check) {
+        forEachCluster(FIRST_SEED, CLUSTERS, isThin, check);
+    }
+
+    private void forEachCluster(
+            final int firstSeed,
+            final int clusters,
+            final boolean isThin,
+            final BiConsumer<RandomCluster, Random> check) {
         final List<String> failures = new ArrayList<>();
-        for (int seed = FIRST_SEED; seed < FIRST_SEED + CLUSTERS; seed++) {
+        for (int seed = firstSeed; seed < firstSeed + clusters; seed++) {
             final Random random = new Random(new SplittableRandom(seed).nextLong());
             try (RandomCluster cluster = new RandomCluster(random, isThin)) {
                 try {
+
                     cluster.settle();
                     check.accept(cluster, random);
                 } catch (final AssertionError failure) {
+
                     failures.add("seed " + seed + ": "
                             + String.valueOf(failure.getMessage()).replaceAll("\\s+", " ") + "; " + cluster);
                 }
             }
         }
-        System.out.println(CLUSTERS + " clusters from seed " + FIRST_SEED + ": " + counts);
+        System.out.println(clusters + " clusters from seed " + firstSeed + ": " + counts);
         assertThat(failures.size()).as(() -> String.join("\n", failures)).isZero();
     }
 
@@ -88,15 +105,25 @@ class MovesEndPropertyTest {
         final List<Site> set = random.nextBoolean() ? List.of(chosen) : cluster.sitesOf(chosen.node());
         final List<Integer> ids = set.stream().map(site -> site.disk().chunk).toList();
         final Store store = cluster.store;
-        final DrainRow preview = store.queries().moves().drain(ids).getFirst();
+
         final Feasibility answer =
                 store.queries().moves().drainShortfall(ids).getFirst().feasibility();
-        final boolean fits = cluster.oracle().fitsWithout(Set.copyOf(ids));
+        final boolean fits = cluster.oracle().fitsWithout(Set.copyOf(ids), 0);
+        final boolean displacesRebuilds = cluster.oracle().displacesRebuilds(Set.copyOf(ids));
+        final List<DrainFillRow> bounds = store.queries().moves().drainFill(ids);
         count(answer.name());
+        if (answer == Feasibility.NOT_KNOWN
+                && !hasDead
+                && cluster.kinds.stream().map(ExtentKind::segments).distinct().count() <= 2) {
+            // The totals then determine how many extents each width has.
+            assertThat(cluster.oracle().fitsWithout(Set.copyOf(ids), GRAIN))
+                    .as("%s fit with two segments to spare on each chunk, though that is not known", ids)
+                    .isFalse();
+        }
         if (answer == Feasibility.NO && !fits) {
             return;
         } else if (answer == Feasibility.NO) {
-            assertThat(cluster.oracle().displacesRebuilds(Set.copyOf(ids)))
+            assertThat(displacesRebuilds)
                     .as("%s fit beside the rebuilds, though called infeasible", ids)
                     .isTrue();
         }
@@ -114,29 +141,23 @@ class MovesEndPropertyTest {
                     .isPositive();
             return;
         }
-        if (answer == Feasibility.NOT_KNOWN) {
-            count("not known, " + (hasDead ? "dead node, " : "")
-                    + (left == 0 ? "ended" : fits ? "fits and hung" : "does not fit"));
+        if (answer == Feasibility.NOT_KNOWN && (!fits || displacesRebuilds)) {
+            count("not known, and does not fit");
             return;
         }
         assertThat(left).as("segments left on %s", ids).isZero();
         final double fullest = cluster.sites.stream()
-                .filter(site -> site.disk().isUp && !site.disk().reportsFailure)
-                .mapToDouble(site -> after.fill(site, -GRAIN))
+                .filter(site -> site.disk().isUp)
+                .mapToDouble(site -> after.fill(site, 0))
                 .max()
                 .orElse(0);
-        final double promised = preview.fullestAfterPpm() / 1e4;
-        if (fullest > promised + START_POINTS) {
-            // A known limit: in these cases siblings decide where a segment goes.
-            final boolean isMixed =
-                    cluster.kinds.stream().map(ExtentKind::segments).distinct().count() > 1;
-            final boolean hasFailing = cluster.sites.stream().anyMatch(site -> site.disk().reportsFailure);
-            assertThat(hasDead || hasFailing || isMixed || promised + START_POINTS > MoveOracle.HIGH_WATER_PERCENT)
-                    .as("a drain of %s fills a chunk to %.1f, against a preview of %.1f", ids, fullest, promised)
-                    .isTrue();
-            count("above the preview");
+        for (final DrainFillRow bound : bounds) {
+            count("bounded");
+            assertThat(fullest)
+                    .as("the fullest chunk after a drain of %s", ids)
+                    .isLessThanOrEqualTo(bound.fullestAtMostPpm() / 1e4);
         }
-        assertNoneReturned(cluster, first);
+        assertThat(countReturns(cluster, first)).as(RETURNS).isZero();
     }
 
     private void grow(final RandomCluster cluster, final Random random) {
@@ -176,7 +197,11 @@ class MovesEndPropertyTest {
                         .count())
                 .as("copies for balance after its end")
                 .isZero();
-        assertNoneReturned(cluster, first);
+        // A documented limit, seen once in a long run. The failure names the seed of any further one.
+        final int returns = countReturns(cluster, first);
+        if (returns > 0) {
+            assertThat(counts.merge(RETURNS, returns, Integer::sum)).as(RETURNS).isLessThanOrEqualTo(CLUSTERS / 700);
+        }
     }
 
     /** The keeper tries a sample of a chunk's segments, and may miss a few. It does not move a segment twice in a run. */
@@ -208,7 +233,8 @@ class MovesEndPropertyTest {
     }
 
     /** Nothing is done to the cluster after the first of these copies, so only a sibling's move can call for a return. */
-    private void assertNoneReturned(final RandomCluster cluster, final int firstCopy) {
+    private int countReturns(final RandomCluster cluster, final int firstCopy) {
+        int returns = 0;
         final List<Copy> copies = cluster.store.disks.copies;
         final Map<List<Long>, List<Segment>> left = new HashMap<>();
         for (final Copy copy : copies.subList(firstCopy, copies.size())) {
@@ -224,12 +250,12 @@ class MovesEndPropertyTest {
                                 "a segment of extent %d returns to chunk %d",
                                 id, copy.destination().id())
                         .isNotEqualTo(formerSiblings);
-                count(RETURNS);
-                assertThat(counts.get(RETURNS)).as(RETURNS).isLessThanOrEqualTo(1 + CLUSTERS / 350);
+                returns++;
             }
             left.put(List.of(id, index, (long) source), siblings);
         }
         counts.merge("copies", copies.size() - firstCopy, Integer::sum);
+        return returns;
     }
 
     private void count(final String what) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes join a filled block store on a cluster, whose leader is killed while it balances; then three others are drained. Volumes are written all the time. */
+/** Three nodes join a filled block store on a cluster, whose leader is killed while it balances; then three others are drained with balance enabled. Volumes are written all the time. */
 @Tag("long")
 class BalanceAndDrainIT {
     private static final int THICK_EXTENTS = 64;
@@ -51,6 +51,8 @@ class BalanceAndDrainIT {
     private final Map<String, List<String>> table = new HashMap<>();
 
     private int linesRead;
+
+    private record Move(String segment, int from, int to) {}
 
     @Test
     @Timeout(1_200)
@@ -130,12 +132,15 @@ class BalanceAndDrainIT {
         }
         fleet.start(leader);
         store.awaitOrder();
-        final List<String> moves = newMoves();
+        final List<Move> moves = newMoves();
         System.out.println("balance moved " + moves.size() + " segments of " + DUE + " that were due; the disks have "
                 + segments(store));
         // A disk measures a thin segment that has left until it is deleted. With plans seconds apart, each may give two
         // too many for that.
-        softly.assertThat(moves).doesNotHaveDuplicates().hasSizeLessThanOrEqualTo(DUE + 2 * BlockStore.DISKS);
+        softly.assertThat(moves)
+                .extracting(Move::segment)
+                .doesNotHaveDuplicates()
+                .hasSizeLessThanOrEqualTo(DUE + 2 * BlockStore.DISKS);
         softly.assertThat(segments(store)).allSatisfy(count -> assertThat(count).isBetween(DUE / 3 - 3, DUE / 3 + 3));
     }
 
@@ -158,8 +163,6 @@ class BalanceAndDrainIT {
         final int due =
                 segments(store).stream().limit(3).mapToInt(Integer::intValue).sum();
         try (BlockingOperator operator = operator(fleet, clients)) {
-            // Balance would even out what the drain leaves, and may choose a segment that has just arrived.
-            operator.command(() -> operator.client().pauseRebalance(true)).orThrow();
             assertThat(operator.moves().drain(leaving)).singleElement().matches(DrainRow::feasible);
             final Forecasts forecasts = new Forecasts("drain");
             operator.command(() -> operator.client().removeChunks(leaving)).orThrow();
@@ -178,15 +181,27 @@ class BalanceAndDrainIT {
                 return "";
             });
             softly.assertThat(forecasts.end()).as("wrong ranges").isEmpty();
+            store.await(() -> operator.moves().balance().pools().getFirst().state() == BalanceState.EVEN
+                    ? ""
+                    : "balance has not ended");
         }
         for (int i = 0; i < leaving.size(); i++) {
             store.daemons.removeFirst().kill();
         }
         store.awaitOrder();
-        final List<String> moves = newMoves();
+        final List<Move> moves = newMoves();
         System.out.println("the drain moved " + moves.size() + " segments of " + due + " that were due; the disks have "
                 + segments(store));
-        softly.assertThat(moves).doesNotHaveDuplicates().hasSizeBetween(due, due + 2 * BlockStore.DISKS);
+        softly.assertThat(moves).noneMatch(move -> leaving.contains(move.to()));
+        softly.assertThat(moves)
+                .filteredOn(move -> leaving.contains(move.from()))
+                .hasSize(due);
+        // Balance evens out what the drain leaves, and may pick a segment that the drain has moved.
+        softly.assertThat(moves)
+                .filteredOn(move -> !leaving.contains(move.from()))
+                .extracting(Move::segment)
+                .doesNotHaveDuplicates()
+                .hasSizeLessThanOrEqualTo(2 * BlockStore.DISKS);
     }
 
     private static BlockingOperator operator(final MemberFleet fleet, final FaultClients clients) {
@@ -208,9 +223,9 @@ class BalanceAndDrainIT {
     }
 
     /** Extent and index of each segment that has changed its chunk since the last call. The table's file has a line for each change. */
-    private List<String> newMoves() throws IOException {
+    private List<Move> newMoves() throws IOException {
         final List<String> lines = Files.readAllLines(scratch.resolve("table"));
-        final List<String> moves = new ArrayList<>();
+        final List<Move> moves = new ArrayList<>();
         for (; linesRead < lines.size(); linesRead++) {
             final List<String> words =
                     List.of(lines.get(linesRead).replace("-", "").split(" ", -1));
@@ -219,7 +234,10 @@ class BalanceAndDrainIT {
                 final List<String> before = table.put(words.get(1), chunks);
                 for (int i = 0; before != null && i < chunks.size(); i++) {
                     if (!chunks.get(i).equals(before.get(i))) {
-                        moves.add(words.get(1) + "/" + i);
+                        moves.add(new Move(
+                                words.get(1) + "/" + i,
+                                Integer.parseInt(before.get(i)),
+                                Integer.parseInt(chunks.get(i))));
                     }
                 }
             }
