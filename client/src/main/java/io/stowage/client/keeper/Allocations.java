@@ -116,6 +116,8 @@ final class Allocations {
             if (isHit) {
                 return wish.result;
             }
+        }
+        if (prefetcher.isEnabled()) {
             overdue.add(wish, timeNs + OVERDUE_NS);
         }
         wishes.put(id, wish);
@@ -135,6 +137,10 @@ final class Allocations {
                 return false;
             }
             if (books.table().isInDoubt(wish.id)) {
+                // The placement is used, so the reply to a request in flight must not decide this allocation.
+                if (asked.values().remove(wish)) {
+                    askAgain(wish, PAUSE_NS);
+                }
                 return false;
             }
             wish.result.complete(extent);
