@@ -2,6 +2,7 @@ package io.stowage.bench;
 
 import io.stowage.bench.commands.CommandsBenchmark;
 import io.stowage.bench.commands.CommandsReport;
+import io.stowage.bench.harness.BenchException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;

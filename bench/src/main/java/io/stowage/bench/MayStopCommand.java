@@ -1,5 +1,6 @@
 package io.stowage.bench;
 
+import io.stowage.bench.harness.Bounds;
 import io.stowage.bench.load.MayStopBenchmark;
 import io.stowage.bench.load.MayStopReport;
 import java.io.PrintStream;

@@ -1,5 +1,6 @@
 package io.stowage.bench;
 
+import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.placement.PlacementBenchmark;
 import io.stowage.bench.placement.PlacementOptions;
 import io.stowage.bench.placement.PlacementReport;

@@ -1,9 +1,9 @@
 package io.stowage.bench.cluster;
 
-import io.stowage.bench.BenchException;
-import io.stowage.bench.RunDirectory;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.load.Contest;
 import io.stowage.bench.load.EchoReplies;
 import io.stowage.bench.load.Loop;

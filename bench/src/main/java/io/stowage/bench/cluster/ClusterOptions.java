@@ -1,7 +1,7 @@
 package io.stowage.bench.cluster;
 
-import io.stowage.bench.Bounds;
 import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.harness.Bounds;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.journal.SyncLevel;
 import java.nio.file.Path;

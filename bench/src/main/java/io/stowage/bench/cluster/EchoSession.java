@@ -6,7 +6,7 @@ import io.aeron.cluster.client.ControlledEgressListener;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.Header;
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.client.SessionContext;
 import io.stowage.client.frame.FrameHandler;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.stowage.bench.cluster;
 
-import io.stowage.bench.BenchException;
-import io.stowage.bench.Ports;
+import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

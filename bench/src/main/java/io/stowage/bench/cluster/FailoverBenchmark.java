@@ -1,7 +1,7 @@
 package io.stowage.bench.cluster;
 
-import io.stowage.bench.RunDirectory;
 import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Machine;
 import io.stowage.codecs.Role;
 import io.stowage.engine.Limits;

@@ -1,6 +1,6 @@
 package io.stowage.bench.cluster;
 
-import io.stowage.bench.Bounds;
+import io.stowage.bench.harness.Bounds;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.journal.SyncLevel;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.stowage.bench.cluster;
 
-import io.stowage.bench.BenchException;
 import io.stowage.bench.fleet.Frames;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.MessageHeaderDecoder;

@@ -1,8 +1,8 @@
 package io.stowage.bench.cluster;
 
-import io.stowage.bench.BenchException;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.load.Loop;
 import io.stowage.bench.load.Sample;
 import io.stowage.bench.load.SnapshotThread;

@@ -1,7 +1,7 @@
 package io.stowage.bench.commands;
 
-import io.stowage.bench.BenchException;
-import io.stowage.bench.RunDirectory;
+import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Numbers;
 import java.io.BufferedReader;
 import java.io.IOException;

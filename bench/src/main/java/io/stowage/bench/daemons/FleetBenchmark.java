@@ -1,7 +1,7 @@
 package io.stowage.bench.daemons;
 
-import io.stowage.bench.BenchException;
-import io.stowage.bench.RunDirectory;
+import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.RunDirectory;
 import io.stowage.client.SessionContext;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.server.MediaContext;

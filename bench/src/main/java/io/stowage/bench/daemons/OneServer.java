@@ -1,6 +1,6 @@
 package io.stowage.bench.daemons;
 
-import io.stowage.bench.Ports;
+import io.stowage.bench.harness.Ports;
 import java.nio.file.Path;
 import java.util.List;
 

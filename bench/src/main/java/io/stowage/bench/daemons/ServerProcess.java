@@ -1,7 +1,7 @@
 package io.stowage.bench.daemons;
 
-import io.stowage.bench.BenchException;
-import io.stowage.bench.micro.ForkArguments;
+import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.ForkArguments;
 import io.stowage.server.MediaContext;
 import java.io.BufferedReader;
 import java.io.IOException;

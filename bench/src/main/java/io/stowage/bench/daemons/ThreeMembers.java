@@ -1,7 +1,7 @@
 package io.stowage.bench.daemons;
 
-import io.stowage.bench.BenchException;
-import io.stowage.bench.Ports;
+import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.Ports;
 import io.stowage.server.cluster.MemberEndpoints;
 import java.io.IOException;
 import java.nio.file.Files;

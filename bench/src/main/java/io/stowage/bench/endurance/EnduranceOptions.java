@@ -1,6 +1,6 @@
 package io.stowage.bench.endurance;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 
 /**
  * How long and on what.

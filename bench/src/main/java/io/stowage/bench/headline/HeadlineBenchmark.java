@@ -1,12 +1,12 @@
 package io.stowage.bench.headline;
 
-import io.stowage.bench.BenchException;
-import io.stowage.bench.RunDirectory;
+import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.ForkArguments;
+import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.headline.HeadlineReport.Row;
 import io.stowage.bench.load.Demand;
 import io.stowage.bench.load.DurableBenchmark;
 import io.stowage.bench.load.DurableReport;
-import io.stowage.bench.micro.ForkArguments;
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.placement.cluster.ClusterFiles;

@@ -1,7 +1,7 @@
 package io.stowage.bench.journal;
 
-import io.stowage.bench.BenchException;
-import io.stowage.bench.RunDirectory;
+import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Machine;
 import io.stowage.server.journal.SyncLevel;
 import java.io.IOException;

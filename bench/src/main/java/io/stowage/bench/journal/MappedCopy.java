@@ -1,6 +1,6 @@
 package io.stowage.bench.journal;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.probe.Preallocation;
 import java.io.IOException;
 import java.nio.MappedByteBuffer;

@@ -1,9 +1,9 @@
 package io.stowage.bench.latency;
 
 import io.aeron.AeronCounters;
-import io.stowage.bench.BenchException;
 import io.stowage.bench.cluster.BenchedCluster;
 import io.stowage.bench.fleet.Frames;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.load.SnapshotThread;
 import io.stowage.bench.output.Numbers;
 import io.stowage.client.blocking.BlockingOperator;

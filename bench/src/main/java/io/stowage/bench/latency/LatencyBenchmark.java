@@ -1,13 +1,13 @@
 package io.stowage.bench.latency;
 
-import io.stowage.bench.BenchException;
-import io.stowage.bench.RunDirectory;
 import io.stowage.bench.cluster.BenchClients;
 import io.stowage.bench.cluster.BenchedCluster;
 import io.stowage.bench.cluster.ClusterOptions;
 import io.stowage.bench.cluster.MemberKind;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Machine;
 import io.stowage.client.SessionContext;
 import io.stowage.client.blocking.BlockingOperator;

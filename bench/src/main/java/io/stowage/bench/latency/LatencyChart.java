@@ -1,6 +1,6 @@
 package io.stowage.bench.latency;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.placement.chart.Look;
 import java.awt.BasicStroke;

@@ -1,9 +1,9 @@
 package io.stowage.bench.latency;
 
-import io.stowage.bench.Bounds;
 import io.stowage.bench.cluster.ClusterOptions;
 import io.stowage.bench.cluster.MemberTimes;
 import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.harness.Bounds;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.journal.SyncLevel;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.stowage.bench.latency;
 
-import io.stowage.bench.BenchException;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Grants;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.client.SessionContext;
 import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.client.keeper.ExtentKind;

@@ -1,6 +1,6 @@
 package io.stowage.bench.latency;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import java.util.BitSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -5,7 +5,7 @@ interface Allocator extends AutoCloseable {
     /**
      * Has it asked for a slice of time.
      *
-     * @throws io.stowage.bench.BenchException if it refused, named a node twice, or has stopped.
+     * @throws io.stowage.bench.harness.BenchException if it refused, named a node twice, or has stopped.
      */
     Turn take(Demand demand, long sliceNs);
 

@@ -1,11 +1,11 @@
 package io.stowage.bench.load;
 
 import io.aeron.Aeron;
-import io.stowage.bench.BenchException;
-import io.stowage.bench.RunDirectory;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Frames;
+import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Machine;
 import io.stowage.client.StowageClient;
 import io.stowage.client.TlsConnector;

@@ -1,8 +1,8 @@
 package io.stowage.bench.load;
 
-import io.stowage.bench.BenchException;
-import io.stowage.bench.RunDirectory;
 import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.journal.SyncFloor;
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Numbers;

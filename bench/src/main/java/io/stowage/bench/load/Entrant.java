@@ -1,6 +1,6 @@
 package io.stowage.bench.load;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.output.Numbers;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,8 +2,8 @@ package io.stowage.bench.load;
 
 import com.sun.management.ThreadMXBean;
 import io.aeron.Aeron;
-import io.stowage.bench.BenchException;
 import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.client.StowageClient;
 import io.stowage.server.IdleStrategyKind;
 import java.io.PrintStream;

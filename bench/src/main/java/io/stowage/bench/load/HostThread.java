@@ -1,6 +1,6 @@
 package io.stowage.bench.load;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 

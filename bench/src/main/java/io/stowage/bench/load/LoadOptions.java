@@ -1,6 +1,6 @@
 package io.stowage.bench.load;
 
-import io.stowage.bench.Bounds;
+import io.stowage.bench.harness.Bounds;
 import io.stowage.server.IdleStrategyKind;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;

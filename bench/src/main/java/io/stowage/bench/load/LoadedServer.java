@@ -2,10 +2,10 @@ package io.stowage.bench.load;
 
 import io.aeron.Aeron;
 import io.aeron.driver.ThreadingMode;
-import io.stowage.bench.BenchException;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Frames;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageClient;
 import io.stowage.client.TlsFiles;

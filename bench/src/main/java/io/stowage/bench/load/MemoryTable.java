@@ -1,7 +1,7 @@
 package io.stowage.bench.load;
 
-import io.stowage.bench.BenchException;
 import io.stowage.bench.fleet.Grants;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Copy;
 import io.stowage.client.keeper.Disks;

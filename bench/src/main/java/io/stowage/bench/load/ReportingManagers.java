@@ -1,6 +1,6 @@
 package io.stowage.bench.load;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.client.ExtentManagerClient;
 import io.stowage.client.SessionContext;
 import io.stowage.client.space.ExtentLedger;

@@ -1,6 +1,6 @@
 package io.stowage.bench.load;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;

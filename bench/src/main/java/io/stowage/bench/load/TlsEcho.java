@@ -1,6 +1,6 @@
 package io.stowage.bench.load;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.client.TlsFiles;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;

@@ -1,9 +1,9 @@
 package io.stowage.bench.load;
 
-import io.stowage.bench.BenchException;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Frames;
 import io.stowage.bench.fleet.Grants;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;

@@ -1,6 +1,7 @@
 package io.stowage.bench.micro;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.ForkArguments;
 import io.stowage.bench.output.Machine;
 import java.io.PrintStream;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.stowage.bench.placement;
 
-import io.stowage.bench.BenchException;
-import io.stowage.bench.micro.ForkArguments;
+import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.ForkArguments;
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.placement.cluster.ClusterFiles;
 import io.stowage.bench.placement.figure.Feasibility;

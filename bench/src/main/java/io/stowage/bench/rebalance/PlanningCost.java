@@ -1,10 +1,10 @@
 package io.stowage.bench.rebalance;
 
 import com.sun.management.ThreadMXBean;
-import io.stowage.bench.BenchException;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Sessions;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.rebalance.RebalanceReport.Cost;
 import io.stowage.bench.rebalance.RebalanceReport.HashCost;

@@ -1,6 +1,6 @@
 package io.stowage.bench.rebalance;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.rebalance.BalanceScenario.Pace;
 import io.stowage.bench.rebalance.BalanceScenario.Trait;

@@ -1,6 +1,6 @@
 package io.stowage.bench.recover;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.placement.chart.Look;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,9 +1,9 @@
 package io.stowage.bench.replay;
 
-import io.stowage.bench.BenchException;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Grants;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import io.stowage.server.journal.Journal;

@@ -1,6 +1,6 @@
 package io.stowage.bench.space;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.output.Numbers;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;

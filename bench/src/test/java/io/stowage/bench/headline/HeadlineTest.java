@@ -2,7 +2,7 @@ package io.stowage.bench.headline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.headline.HeadlineReport.Row;
 import io.stowage.bench.load.Demand;
 import io.stowage.bench.load.DurableBenchmark;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.CachedNanoClock;

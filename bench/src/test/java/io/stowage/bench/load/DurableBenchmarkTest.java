@@ -3,8 +3,8 @@ package io.stowage.bench.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stowage.bench.BenchException;
 import io.stowage.bench.fleet.FleetShape;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.load.DurableReport.Figures;
 import io.stowage.bench.placement.chart.DurableChart;
 import io.stowage.server.IdleStrategyKind;

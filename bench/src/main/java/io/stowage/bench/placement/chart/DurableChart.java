@@ -1,6 +1,6 @@
 package io.stowage.bench.placement.chart;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.load.DurableReport;
 import java.io.IOException;
 import java.nio.file.Files;

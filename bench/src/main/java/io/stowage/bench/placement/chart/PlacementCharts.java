@@ -1,6 +1,6 @@
 package io.stowage.bench.placement.chart;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.placement.figure.Filling;
 import io.stowage.bench.placement.figure.Timing;
 import io.stowage.bench.placement.own.Ask;

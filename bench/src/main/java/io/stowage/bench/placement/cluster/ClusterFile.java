@@ -1,6 +1,6 @@
 package io.stowage.bench.placement.cluster;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -12,7 +12,7 @@ public interface Contestant {
      * Times decisions.
      *
      * @param fullPercent share of the chunks that is full.
-     * @throws io.stowage.bench.BenchException if it did not work.
+     * @throws io.stowage.bench.harness.BenchException if it did not work.
      */
     Timing time(ClusterFiles files, int fullPercent, int decisions, int batches);
 }

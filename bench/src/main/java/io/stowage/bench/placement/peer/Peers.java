@@ -1,6 +1,6 @@
 package io.stowage.bench.placement.peer;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.placement.cluster.ClusterFiles;
 import io.stowage.bench.placement.figure.Filling;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.stowage.bench.placement.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stowage.bench.BenchException;
+import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.placement.cluster.ClusterFiles;
 import io.stowage.bench.placement.figure.Filling;
 import io.stowage.bench.placement.figure.Timing;

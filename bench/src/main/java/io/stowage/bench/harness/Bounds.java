@@ -1,4 +1,4 @@
-package io.stowage.bench;
+package io.stowage.bench.harness;
 
 /** Checks numbers that were given as options. */
 public final class Bounds {

@@ -1,4 +1,4 @@
-package io.stowage.bench.micro;
+package io.stowage.bench.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

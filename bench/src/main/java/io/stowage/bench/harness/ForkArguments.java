@@ -1,4 +1,4 @@
-package io.stowage.bench.micro;
+package io.stowage.bench.harness;
 
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -20,7 +20,8 @@ public final class ForkArguments {
 
     private ForkArguments() {}
 
-    static List<String> ofThisVm() {
+    /** Returns all arguments for a JMH fork. */
+    public static List<String> ofThisVm() {
         return from(ManagementFactory.getRuntimeMXBean().getInputArguments());
     }
 

@@ -1,4 +1,4 @@
-package io.stowage.bench;
+package io.stowage.bench.harness;
 
 import java.io.IOException;
 import java.net.DatagramSocket;

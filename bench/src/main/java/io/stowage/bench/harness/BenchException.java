@@ -1,4 +1,4 @@
-package io.stowage.bench;
+package io.stowage.bench.harness;
 
 /** A benchmark that could not be run, in one line that says what to do. */
 public final class BenchException extends RuntimeException {
