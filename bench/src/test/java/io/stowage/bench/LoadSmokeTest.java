@@ -72,17 +72,15 @@ class LoadSmokeTest {
                 .containsExactlyInAnyOrder(
                         "load-round-trip-server.hgrm",
                         "load-round-trip-echo.hgrm",
-                        "load-round-trip.svg",
                         "load-open-loop-server.hgrm",
-                        "load-open-loop-echo.hgrm",
-                        "load-open-loop.svg");
+                        "load-open-loop-echo.hgrm");
     }
 
     @Test
     @Tag("slow")
     void shouldReportTheDoorBesideAeron(@TempDir final Path directory) {
         final Program program =
-                Program.run("bench", "load", "--door", "--quick", "--json", "--directory", directory.toString());
+                Program.run("bench", "load", "--transports", "--quick", "--json", "--directory", directory.toString());
 
         assertThat(program.status()).as(program.err()).isZero();
         final List<String> figures = new ArrayList<>();
@@ -120,8 +118,8 @@ class LoadSmokeTest {
     @Test
     void shouldRefuseOptionsThatThePeersWouldIgnoreOrNeed() {
         assertThat(Program.run("bench", "load", "--peers", "--window", "8").err())
-                .contains("do not go with --peers");
-        assertThat(Program.run("bench", "load", "--charts", "here").err()).contains("--charts goes with --peers");
+                .contains("cannot be used with --peers");
+        assertThat(Program.run("bench", "load", "--charts", "here").err()).contains("--charts requires --peers");
     }
 
     @Test
@@ -129,6 +127,6 @@ class LoadSmokeTest {
         final Program program = Program.run("bench", "load", "--door", "--rate", "10");
 
         assertThat(program.status()).isOne();
-        assertThat(program.err()).contains("do not go with --door");
+        assertThat(program.err()).contains("cannot be used with --transports");
     }
 }

@@ -37,14 +37,8 @@ class PlacementSmokeTest {
                 .isZero();
         assertThat(report.get("timings"))
                 .extracting(row -> row.get("peer").asString() + row.get("fullPercent"))
-                .containsExactly(
-                        "stowage0",
-                        "stowage-single0",
-                        "stowage-choice0",
-                        "stowage-ec-8-30",
-                        "stowage90",
-                        "stowage-single90",
-                        "stowage-choice90");
+                .containsExactly("stowage0", "stowage-single0", "stowage-ec-8-30", "stowage90", "stowage-single90");
+
         for (final JsonNode row : report.get("timings")) {
             assertThat(row.get("nsPerDecision").asDouble()).isPositive();
             assertThat(row.get("failures").asInt()).as(row.toString()).isZero();
@@ -64,7 +58,6 @@ class PlacementSmokeTest {
         assertThat(ours.get("meanPlacedWithRoom").asDouble()).isGreaterThan(0.89);
         assertThat(directory.resolve("clusters")).isDirectoryContaining("glob:**cluster-100.tsv");
         assertThat(directory.resolve("charts"))
-                .isDirectoryContaining("glob:**placement-time-90-full.svg")
                 .isDirectoryContaining("glob:**placement-garbage.svg")
                 .isDirectoryContaining("glob:**placement-evenness.svg");
     }

@@ -5,7 +5,9 @@ import io.aeron.CommonContext;
 import io.aeron.cluster.ClusterTool;
 import io.aeron.cluster.service.ClusterCounters;
 import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.ForkArguments;
 import io.stowage.bench.harness.Ports;
+import io.stowage.bench.harness.ServerProcess;
 import io.stowage.bench.load.EchoReplies;
 import io.stowage.engine.Limits;
 import io.stowage.server.MediaContext;
@@ -14,14 +16,12 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.MappedByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.agrona.CloseHelper;
@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 public final class BenchedCluster implements AutoCloseable {
     static final UUID CLUSTER = new UUID(0xBE7C_0000_0000_4000L, 0x8000_0000_0000_5707L);
 
-    private static final int PORTS_OF_A_MEMBER = 10;
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(120);
     private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -46,7 +45,7 @@ public final class BenchedCluster implements AutoCloseable {
     private final String members;
     private final String reserved;
     private final String freed;
-    private final List<MemberProcess> processes = new ArrayList<>();
+    private final List<ServerProcess> processes = new ArrayList<>();
     private boolean isPaused;
 
     /**
@@ -70,15 +69,7 @@ public final class BenchedCluster implements AutoCloseable {
         this.times = times;
         reserved = replies == null ? "" : MemberSettings.hex(replies.reserved());
         freed = replies == null ? "" : MemberSettings.hex(replies.freed());
-        final int port = Ports.inARow(PORTS_OF_A_MEMBER * options.members());
-        members = IntStream.range(0, options.members())
-                .mapToObj(member -> member + "=localhost:" + (port + PORTS_OF_A_MEMBER * member))
-                .collect(Collectors.joining(","));
-        try {
-            Files.createDirectories(directory);
-        } catch (final IOException e) {
-            throw new BenchException("no folder for the members can be made: " + e.getMessage(), e);
-        }
+        members = Ports.members(options.members());
         for (int member = 0; member < options.members(); member++) {
             processes.add(start(member));
         }
@@ -130,13 +121,13 @@ public final class BenchedCluster implements AutoCloseable {
 
     /** Fails where a member has ended. */
     void requireRunning() {
-        processes.forEach(MemberProcess::requireRunning);
+        processes.forEach(ServerProcess::requireRunning);
     }
 
     /** Waits until every member is there, whatever it takes on a busy machine to start so many processes. */
     public void awaitStarted() {
         // The first answer of a member comes once it was launched.
-        processes.forEach(MemberProcess::commitPosition);
+        processes.forEach(ServerProcess::logPosition);
     }
 
     /** Waits until every member knows as much of the log to be agreed on as the most knowing does now. */
@@ -154,7 +145,7 @@ public final class BenchedCluster implements AutoCloseable {
 
     /** Kills whatever runs, from another thread. */
     public void abandon() {
-        List.copyOf(processes).forEach(MemberProcess::abandon);
+        List.copyOf(processes).forEach(ServerProcess::abandon);
     }
 
     @Override
@@ -185,10 +176,10 @@ public final class BenchedCluster implements AutoCloseable {
     }
 
     private LongStream positions() {
-        return processes.stream().mapToLong(MemberProcess::commitPosition);
+        return processes.stream().mapToLong(ServerProcess::logPosition);
     }
 
-    private MemberProcess start(final int member) {
+    private ServerProcess start(final int member) {
         final Path home = home(member);
         final MemberSettings settings = new MemberSettings(
                 kind,
@@ -203,7 +194,10 @@ public final class BenchedCluster implements AutoCloseable {
                 times,
                 reserved,
                 freed);
-        return MemberProcess.start(settings, options.memberOptions(), directory.resolve("member-" + member + ".log"));
+        final List<String> jvmOptions = new ArrayList<>(ForkArguments.compiler());
+        jvmOptions.addAll(List.of("-Xms256m", "-Xmx256m"));
+        jvmOptions.addAll(options.memberOptions());
+        return new ServerProcess(home, jvmOptions, MemberProgram.class, settings.json());
     }
 
     private Path home(final int member) {

@@ -74,12 +74,12 @@ public final class ClusterBenchmark {
             clients.build(stowage, shape);
             try (ClusterLink session = clients.stowage(stowage, Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM)) {
                 final Traffic toStowage = traffic(session, stowage);
-                answerBothKinds(toStowage);
+                toStowage.reserveAndFree();
                 replies = toStowage.replies();
                 try (BenchedCluster echo = start(MemberKind.ECHO, "echo", MemberTimes.OF_TURNS, replies);
                         ClusterLink echoSession = clients.echo(echo)) {
                     final Traffic toEcho = traffic(echoSession, echo);
-                    answerBothKinds(toEcho);
+                    toEcho.reserveAndFree();
                     stowage.pause();
                     echo.pause();
                     takeTurns(List.of(pipeline, roundTrips), stowage, toStowage, echo, toEcho);
@@ -187,14 +187,6 @@ public final class ClusterBenchmark {
                 BenchClients.frames(Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM),
                 options.idle().create(),
                 cluster::requireRunning);
-    }
-
-    /** One reservation and one free, one after the other. */
-    private static void answerBothKinds(final Traffic traffic) {
-        traffic.send();
-        traffic.drain();
-        traffic.send();
-        traffic.drain();
     }
 
     private ClusterReport.Setup setup(final Traffic toStowage, final EchoReplies replies) {

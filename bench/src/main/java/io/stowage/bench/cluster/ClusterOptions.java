@@ -71,6 +71,13 @@ public record ClusterOptions(
         }
     }
 
+    /** Returns options for members that force each write to disk, for benchmarks that generate their own load. */
+    public static ClusterOptions durable(final int members, final int chunks, final List<String> jvmOptions) {
+        final IdleStrategyKind idle = IdleStrategyKind.BACKOFF;
+        return new ClusterOptions(
+                members, 1, 1, 0, 1, chunks, SyncLevel.BATCH, true, idle, 0, 0, chunks, jvmOptions, null);
+    }
+
     /** Time of one turn, nanoseconds. */
     public long turnNs() {
         return TimeUnit.SECONDS.toNanos(seconds) / (rounds * TURNS_PER_ROUND);

@@ -20,7 +20,7 @@ import org.agrona.ErrorHandler;
  * them, from the same settings. It has no authenticator, and answers over Aeron Cluster's own publications, with terms as long as those of
  * Stowage.
  */
-final class EchoMember implements RunningMember {
+final class EchoMember implements AutoCloseable {
     private static final String MARK_DIRECTORY = "marks";
 
     private final ClusterMemberContext ctx;
@@ -42,8 +42,7 @@ final class EchoMember implements RunningMember {
         }
     }
 
-    @Override
-    public long commitPosition() {
+    long commitPosition() {
         return consensusModule.context().commitPositionCounter().get();
     }
 

@@ -1,8 +1,6 @@
 package io.stowage.bench.cluster;
 
 import io.stowage.bench.harness.Bounds;
-import io.stowage.server.IdleStrategyKind;
-import io.stowage.server.journal.SyncLevel;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,20 +45,6 @@ public record FailoverOptions(
 
     /** Members that force each write to disk, as etcd does. */
     ClusterOptions cluster() {
-        return new ClusterOptions(
-                members,
-                1,
-                1,
-                0,
-                1,
-                chunks,
-                SyncLevel.BATCH,
-                true,
-                IdleStrategyKind.BACKOFF,
-                kills,
-                0,
-                chunks,
-                memberOptions,
-                directory);
+        return ClusterOptions.durable(members, chunks, memberOptions);
     }
 }

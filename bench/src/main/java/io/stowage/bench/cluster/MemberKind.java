@@ -10,13 +10,6 @@ public enum MemberKind {
     /** The floor: a service of Aeron Cluster that answers and does nothing else. */
     ECHO;
 
-    RunningMember launch(final MemberSettings settings) {
-        return switch (this) {
-            case STOWAGE -> RunningMember.ofStowage(settings);
-            case ECHO -> new EchoMember(settings);
-        };
-    }
-
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -1,10 +1,7 @@
 package io.stowage.bench.cluster;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import io.stowage.bench.harness.ServerProcess;
+import io.stowage.server.cluster.ClusterMember;
 
 /**
  * A member as a process of its own. A line on standard input asks how far the log is agreed on, and is answered on standard output; the end
@@ -17,18 +14,12 @@ final class MemberProgram {
     private MemberProgram() {}
 
     /** Runs a member; the argument is that of {@link MemberSettings#json}. */
-    public static void main(final String[] args) throws IOException {
-        final PrintStream answers = System.out;
-        // Whatever a library prints must not be taken for an answer.
-        System.setOut(System.err);
+    public static void main(final String[] args) {
         final MemberSettings settings = MemberSettings.parse(args[0]);
-        try (RunningMember member = settings.kind().launch(settings);
-                BufferedReader questions =
-                        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-            while (questions.readLine() != null) {
-                answers.println(member.commitPosition());
-                answers.flush();
-            }
+        switch (settings.kind()) {
+            case STOWAGE ->
+                ServerProcess.serve(() -> ClusterMember.launch(settings.context()), ClusterMember::commitPosition);
+            case ECHO -> ServerProcess.serve(() -> new EchoMember(settings), EchoMember::commitPosition);
         }
     }
 

@@ -2,6 +2,7 @@ package io.stowage.bench.daemons;
 
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.RunDirectory;
+import io.stowage.bench.harness.ServerProcess;
 import io.stowage.client.SessionContext;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.server.MediaContext;
@@ -57,7 +58,7 @@ public final class FleetBenchmark {
         final HealthWatch health = new HealthWatch(operator(fleet, secrets), options.chunks());
         final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         final long ownAtBeginNs = threads.getCurrentThreadCpuTime();
-        final double processorAtBegin = server.processorSeconds();
+        final double processorAtBegin = server.cpuSeconds();
         final long beginNs = System.nanoTime();
         try (health;
                 Daemons daemons = new Daemons(options.chunks(), fleet.chunkChannel(), secrets, options.lateMs())) {
@@ -70,7 +71,7 @@ public final class FleetBenchmark {
             final long lostBefore = daemons.lost();
             final long pollsBefore = daemons.polls();
             final long managersLostBefore = managers.lost();
-            final double processorBefore = server.processorSeconds();
+            final double processorBefore = server.cpuSeconds();
             final long logBefore = server.logPosition();
             final long startNs = System.nanoTime();
             final long statusMs;
@@ -84,7 +85,7 @@ public final class FleetBenchmark {
                 statusMs = operator.longestMs();
             }
             final double elapsed = (System.nanoTime() - startNs) / 1e9;
-            final double processorShare = (server.processorSeconds() - processorBefore) / elapsed;
+            final double processorShare = (server.cpuSeconds() - processorBefore) / elapsed;
             final long logBytes = server.logPosition() - logBefore;
             final long memoryBytes = server.memoryBytes() - memoryBefore;
             final long descriptors = server.descriptors() - descriptorsBefore;

@@ -1,9 +1,18 @@
 package io.stowage.bench.daemons;
 
+import io.stowage.bench.harness.ServerProcess;
 import java.nio.file.Path;
+import java.util.List;
 
 /** What a fleet speaks to: one server, or a cluster. Single-threaded. */
 interface FleetServer extends AutoCloseable {
+    /** Starts a server process, and waits until it is up. */
+    static ServerProcess start(final Path directory, final Class<?> main, final String... arguments) {
+        final ServerProcess process = new ServerProcess(directory, List.of("-Xmx512m"), main, arguments);
+        process.logPosition();
+        return process;
+    }
+
     /** Where chunks speak in datagrams. */
     String chunkChannel();
 

@@ -1,37 +1,49 @@
 package io.stowage.bench.daemons;
 
 import io.stowage.bench.harness.Ports;
+import io.stowage.bench.harness.ServerProcess;
+import io.stowage.server.StandaloneServer;
+import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.session.SecretsFile;
 import java.nio.file.Path;
-import java.util.List;
 
 /** A server that stands alone: after a failure it is started again on its directory. */
 final class OneServer implements FleetServer {
     private final Path directory;
     private final Path secrets;
+    private final int port = Ports.inARow(2);
     private ServerProcess process;
 
     OneServer(final Path directory, final Path secrets) {
         this.secrets = secrets;
         this.directory = directory;
-        final int port = Ports.inARow(2);
-        process = start(port, port + 1);
+        process = start();
     }
 
-    private ServerProcess start(final int port, final int datagramPort) {
-        return new ServerProcess(
-                directory,
-                ServerProgram.class,
-                List.of("localhost:" + port, Integer.toString(datagramPort), secrets.toString()));
+    /** Runs in the child JVM. The arguments are the data directory, the session port and the secrets file. */
+    public static void main(final String[] args) {
+        final StandaloneServer.Context context = new StandaloneServer.Context()
+                .directory(Path.of(args[0]))
+                .endpoint("localhost:" + args[1])
+                .datagramPort(Integer.parseInt(args[1]) + 1)
+                .secrets(SecretsFile.read(Path.of(args[2])));
+        context.journal().syncLevel(SyncLevel.PROCESS);
+        ServerProcess.serve(() -> StandaloneServer.launch(context), StandaloneServer::journalPosition);
+    }
+
+    private ServerProcess start() {
+        return FleetServer.start(
+                directory, OneServer.class, directory.toString(), Integer.toString(port), secrets.toString());
     }
 
     @Override
     public String chunkChannel() {
-        return "datagram:localhost:" + process.datagramPort();
+        return "datagram:localhost:" + (port + 1);
     }
 
     @Override
     public String sessionChannel() {
-        return "aeron:udp?endpoint=localhost:" + process.port();
+        return "aeron:udp?endpoint=localhost:" + port;
     }
 
     @Override
@@ -51,7 +63,7 @@ final class OneServer implements FleetServer {
 
     @Override
     public void takeOver() {
-        process = start(process.port(), process.datagramPort());
+        process = start();
     }
 
     @Override

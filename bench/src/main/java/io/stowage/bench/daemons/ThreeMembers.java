@@ -2,22 +2,25 @@ package io.stowage.bench.daemons;
 
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.Ports;
+import io.stowage.bench.harness.ServerProcess;
+import io.stowage.server.cluster.ClusterMember;
+import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.session.SecretsFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
 /** A cluster on this machine: after the death of its leader another member leads. */
 final class ThreeMembers implements FleetServer {
     private static final int MEMBERS = 3;
-    private static final int PORTS_APART = 10;
+    private static final long NOT_LEADING = -1;
+    private static final UUID CLUSTER = new UUID(0xBE7C_0000_0000_4000L, 0x8000_0000_0000_5708L);
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(2);
     private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -28,29 +31,33 @@ final class ThreeMembers implements FleetServer {
 
     ThreeMembers(final Path root, final Path secrets) {
         this.root = root;
-        final int port = Ports.inARow(PORTS_APART * MEMBERS);
-        members = IntStream.range(0, MEMBERS)
-                .mapToObj(member -> member + "=localhost:" + (port + PORTS_APART * member))
-                .collect(Collectors.joining(","));
-        try {
-            Files.createDirectories(root);
-        } catch (final IOException e) {
-            throw new BenchException("no folder for the members can be made: " + e.getMessage(), e);
-        }
+        members = Ports.members(MEMBERS);
         for (int member = 0; member < MEMBERS; member++) {
-            living.add(new ServerProcess(
-                    root.resolve("member-" + member),
-                    FleetMemberProgram.class,
-                    List.of(members, Integer.toString(member), secrets.toString())));
+            final Path home = root.resolve("member-" + member);
+            living.add(FleetServer.start(
+                    home, ThreeMembers.class, home.toString(), members, Integer.toString(member), secrets.toString()));
         }
         leader = awaitLeader();
+    }
+
+    /** Runs in the child JVM. The arguments are the data directory, the member list, the member id and the secrets file. */
+    public static void main(final String[] args) {
+        final ClusterMemberContext context = new ClusterMemberContext()
+                .directory(Path.of(args[0]))
+                .clusterId(CLUSTER)
+                .members(args[1])
+                .memberId(Integer.parseInt(args[2]))
+                .syncLevel(SyncLevel.PROCESS)
+                .secrets(SecretsFile.read(Path.of(args[3])));
+        ServerProcess.serve(
+                () -> ClusterMember.launch(context), member -> member.isLeader() ? member.position() : NOT_LEADING);
     }
 
     private ServerProcess awaitLeader() {
         final long deadlineNs = System.nanoTime() + PATIENCE_NS;
         while (System.nanoTime() - deadlineNs < 0) {
             for (final ServerProcess member : living) {
-                if (member.logPosition() != FleetMemberProgram.NOT_LEADING) {
+                if (member.logPosition() != NOT_LEADING) {
                     return member;
                 }
             }

@@ -5,12 +5,14 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Ports on loopback, free for UDP and TCP, for servers that are killed and started again. They lie below those that the system hands out, which a client might get meanwhile. */
 public final class Ports {
     private static final int FIRST_PORT = 20_000;
     private static final int LAST_PORT = 30_000;
+    private static final int PORTS_PER_MEMBER = 10;
 
     private Ports() {}
 
@@ -26,6 +28,14 @@ public final class Ports {
         }
         throw new BenchException("no " + count + " ports in a row are free between " + FIRST_PORT + " and " + LAST_PORT
                 + "; end what uses them");
+    }
+
+    /** Returns a value for {@code cluster.members} with free loopback ports. */
+    public static String members(final int count) {
+        final int first = inARow(PORTS_PER_MEMBER * count);
+        return IntStream.range(0, count)
+                .mapToObj(member -> member + "=localhost:" + (first + PORTS_PER_MEMBER * member))
+                .collect(Collectors.joining(","));
     }
 
     private static boolean isFree(final int port) {

@@ -1,5 +1,6 @@
 package io.stowage.bench.journal;
 
+import io.stowage.bench.output.Numbers;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.LongArrayList;
@@ -16,8 +17,7 @@ final class Rounds {
     }
 
     double median() {
-        return medianOf(
-                times.stream().mapToDouble(Long::doubleValue).sorted().boxed().toList());
+        return Numbers.median(times, Long::doubleValue);
     }
 
     /** Median over the rounds of the ratio within a round. */
@@ -26,11 +26,6 @@ final class Rounds {
         for (int i = 0; i < times.size(); i++) {
             ratios.add((double) times.getLong(i) / floor.times.getLong(i));
         }
-        return medianOf(ratios.stream().sorted().toList());
-    }
-
-    private static double medianOf(final List<Double> sorted) {
-        final int middle = sorted.size() / 2;
-        return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
+        return Numbers.median(ratios, Double::doubleValue);
     }
 }

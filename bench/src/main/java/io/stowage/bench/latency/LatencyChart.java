@@ -1,18 +1,13 @@
 package io.stowage.bench.latency;
 
-import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.placement.chart.Look;
 import java.awt.BasicStroke;
 import java.awt.Color;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.ToLongFunction;
 import org.knowm.xchart.AnnotationLine;
 import org.knowm.xchart.AnnotationText;
-import org.knowm.xchart.ChartEncoder;
 import org.knowm.xchart.XYChart;
 import org.knowm.xchart.XYChartBuilder;
 import org.knowm.xchart.XYSeries;
@@ -65,12 +60,7 @@ public final class LatencyChart {
             chart.addAnnotation(
                     new AnnotationText(event.name(), (event.fromSecond() + event.toSecond()) / 2, topMs / 1.5, false));
         }
-        try (OutputStream out =
-                Files.newOutputStream(Files.createDirectories(directory).resolve("latency.svg"))) {
-            ChartEncoder.saveChart(chart, out, "svg");
-        } catch (final IOException e) {
-            throw new BenchException("the chart cannot be written to " + directory + ": " + e.getMessage(), e);
-        }
+        Look.write(chart, directory, "latency.svg");
     }
 
     private static void add(

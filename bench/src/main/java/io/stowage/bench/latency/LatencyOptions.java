@@ -4,8 +4,6 @@ import io.stowage.bench.cluster.ClusterOptions;
 import io.stowage.bench.cluster.MemberTimes;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.harness.Bounds;
-import io.stowage.server.IdleStrategyKind;
-import io.stowage.server.journal.SyncLevel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -44,20 +42,6 @@ public record LatencyOptions(
 
     /** Three members that force each write to disk, with enough heap for the metrics of every chunk. */
     ClusterOptions cluster() {
-        return new ClusterOptions(
-                3,
-                1,
-                1,
-                0,
-                1,
-                chunks,
-                SyncLevel.BATCH,
-                true,
-                IdleStrategyKind.BACKOFF,
-                0,
-                0,
-                chunks,
-                List.of("-Xmx1g"),
-                directory);
+        return ClusterOptions.durable(3, chunks, List.of("-Xmx1g"));
     }
 }

@@ -30,11 +30,6 @@ final class EchoClient implements Link {
         subscription = aeron.addSubscription(Protocol.IPC_CHANNEL, EchoServer.REPLY_STREAM_ID);
     }
 
-    boolean isConnected() {
-        invoker.invoke();
-        return publication.isConnected() && subscription.isConnected();
-    }
-
     @Override
     public long offer(final DirectBuffer buffer, final int offset, final int length) {
         return publication.offer(buffer, offset, length);

@@ -82,13 +82,13 @@ public final class LoadBenchmark implements AutoCloseable {
         server.build(aeron, shape);
         final StowageClient session = keep(server.connectExtentManager(aeron));
         final Traffic toServer = server.traffic(Link.of(session), host::requireRunning);
-        answerBothKinds(toServer);
+        toServer.reserveAndFree();
 
         final EchoServer echo = keep(new EchoServer(server.context().media(), toServer.replies()));
         host.turn(echo::doWork);
         final EchoClient echoClient = keep(new EchoClient(LoadedServer.connectAeron(echo.aeronDirectoryName())));
         final Traffic toEcho = server.traffic(echoClient, host::requireRunning);
-        answerBothKinds(toEcho);
+        toEcho.reserveAndFree();
 
         final Contest roundTrips = new Contest("round trip", Loop::roundTrips);
         final Contest pipeline = new Contest("pipelined", Loop.pipeline(options.window()));
@@ -150,14 +150,6 @@ public final class LoadBenchmark implements AutoCloseable {
         }
         traffic.drain();
         return loop.run(traffic, options.sliceNs());
-    }
-
-    /** One reservation and one free, one after the other. */
-    private static void answerBothKinds(final Traffic traffic) {
-        traffic.send();
-        traffic.drain();
-        traffic.send();
-        traffic.drain();
     }
 
     private static List<LoadReport.Ratio> ratios(final Contest roundTrips, final Contest pipeline, final Contest rate) {

@@ -188,6 +188,14 @@ public final class Traffic {
         return new EchoReplies(reservedReply, freedReply);
     }
 
+    /** Completes one reservation and one free, so that {@link #replies} is available. */
+    public void reserveAndFree() {
+        send();
+        drain();
+        send();
+        drain();
+    }
+
     private void encodeNext() {
         final boolean isOdd = (sent & 1) == 1;
         isReservation = grants.extents() == 0 || (!isOdd && grants.extents() < MANY_GRANTS * extents);

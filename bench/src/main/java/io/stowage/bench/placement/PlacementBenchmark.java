@@ -140,8 +140,7 @@ public final class PlacementBenchmark {
         final JavaProgram ours = new JavaProgram(
                 System.getProperty("java.class.path"), ForkArguments.compiler(), List.of(OwnMain.class.getName()));
         final List<Contestant> all = new ArrayList<>();
-        for (final Ask ask :
-                List.of(Ask.named(Ask.BATCHED), Ask.named(Ask.SINGLE), Ask.named(Ask.CHOICE), Ask.named(Ask.CODED))) {
+        for (final Ask ask : List.of(Ask.named(Ask.BATCHED), Ask.named(Ask.SINGLE), Ask.named(Ask.CODED))) {
             if (ask.segments() <= roomyChunks) {
                 all.add(ours.contestant(ask.name()));
             }

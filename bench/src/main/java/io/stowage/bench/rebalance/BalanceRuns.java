@@ -6,7 +6,6 @@ import io.stowage.bench.rebalance.RebalanceReport.Balance;
 import io.stowage.bench.rebalance.Shape.Change;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,10 +62,8 @@ final class BalanceRuns {
     }
 
     private Balance run(final BalanceScenario scenario, final boolean hasRivals) {
-        final Map<String, BalanceOutcome> naive = new LinkedHashMap<>();
-        for (final NaiveRun.Rule rule : hasRivals ? NaiveRun.Rule.values() : new NaiveRun.Rule[0]) {
-            naive.put(rule.title, NaiveRun.of(scenario, rule, seed));
-        }
+        final Map<String, BalanceOutcome> naive =
+                hasRivals ? Map.of(NaiveRun.TITLE, new NaiveRun(scenario, seed).run()) : Map.of();
         try (ModelCluster cluster = new ModelCluster(scenario, seed)) {
             final long startMs = cluster.clock.nowMs();
             int periods = 0;

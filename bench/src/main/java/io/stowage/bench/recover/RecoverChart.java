@@ -1,15 +1,10 @@
 package io.stowage.bench.recover;
 
-import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.placement.chart.Look;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.knowm.xchart.CategoryChart;
 import org.knowm.xchart.CategoryChartBuilder;
-import org.knowm.xchart.ChartEncoder;
 
 /** Draws how much longer than necessary a rebuild takes. */
 public final class RecoverChart {
@@ -44,13 +39,6 @@ public final class RecoverChart {
                                     .toList())
                     .setFillColor(Look.color(name));
         }
-        try {
-            Files.createDirectories(directory);
-            try (OutputStream out = Files.newOutputStream(directory.resolve("recover-time.svg"))) {
-                ChartEncoder.saveChart(chart, out, "svg");
-            }
-        } catch (final IOException e) {
-            throw new BenchException("the chart cannot be written to " + directory + ": " + e.getMessage(), e);
-        }
+        Look.write(chart, directory, "recover-time.svg");
     }
 }

@@ -4,6 +4,7 @@ import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Numbers;
 import io.stowage.engine.Engine;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.server.journal.JournalEntryHandler;
@@ -14,7 +15,6 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -56,18 +56,18 @@ public final class ReplayBenchmark {
         try (RunDirectory run = new RunDirectory(parent)) {
             final Path directory = run.path();
             final WrittenJournal written = WrittenJournal.write(directory, shape, mix, commands);
-            final long[] reading = new long[rounds];
-            final long[] replaying = new long[rounds];
+            final double[] reading = new double[rounds];
+            final double[] replaying = new double[rounds];
             for (int round = -1; round < rounds; round++) {
-                final long read = read(directory, written);
-                final long replayed = replay(directory, shape, written);
+                final double read = read(directory, written);
+                final double replayed = replay(directory, shape, written);
                 if (round >= 0) {
                     reading[round] = read;
                     replaying[round] = replayed;
                 }
             }
-            final double perRead = written.commands() * 1e9 / median(reading);
-            final double perReplay = written.commands() * 1e9 / median(replaying);
+            final double perRead = written.commands() * 1e9 / Numbers.median(reading);
+            final double perReplay = written.commands() * 1e9 / Numbers.median(replaying);
             return new ReplayReport.Row(mix, written.commands(), perRead, perReplay, perReplay / perRead);
         }
     }
@@ -101,13 +101,5 @@ public final class ReplayBenchmark {
             }
             return elapsed;
         }
-    }
-
-    private static double median(final long[] times) {
-        return Arrays.stream(times)
-                .sorted()
-                .skip((times.length - 1) / 2)
-                .findFirst()
-                .orElseThrow();
     }
 }

@@ -1,6 +1,7 @@
 package io.stowage.bench.space;
 
 import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Numbers;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
@@ -8,8 +9,6 @@ import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import org.agrona.IoUtil;
 
 /**
  * The state as a file: written and forced as a server publishes it, read as mere bytes, and loaded into fresh tables as a server
@@ -24,13 +23,8 @@ public record SnapshotFigures(long bytes, double publishMs, double readMs, doubl
     private static final int TURNS = 5;
 
     static SnapshotFigures measure(final Engine engine, final Limits limits) {
-        try {
-            final Path home = Files.createTempDirectory("stowage-bench-");
-            try {
-                return measure(engine, limits, new SnapshotStore(home));
-            } finally {
-                IoUtil.delete(home.toFile(), true);
-            }
+        try (RunDirectory home = new RunDirectory(null)) {
+            return measure(engine, limits, new SnapshotStore(home.path()));
         } catch (final IOException e) {
             throw new BenchException("no snapshot can be measured (" + e.getMessage() + "); give /tmp space", e);
         }

@@ -1,9 +1,6 @@
 package io.stowage.bench.placement.chart;
 
-import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.load.DurableReport;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -34,10 +31,6 @@ public final class DurableChart {
                         report.floorSyncsPerSecond()),
                 "%,.0f",
                 bars);
-        try {
-            PlacementCharts.write(chart, Files.createDirectories(directory).resolve("load-peers.svg"));
-        } catch (final IOException e) {
-            throw new BenchException("the chart cannot be written to " + directory + ": " + e.getMessage(), e);
-        }
+        Look.write(chart, directory, "load-peers.svg");
     }
 }

@@ -1,10 +1,17 @@
 package io.stowage.bench.placement.chart;
 
+import io.stowage.bench.harness.BenchException;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Font;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import org.knowm.xchart.ChartEncoder;
+import org.knowm.xchart.internal.chartpart.IChart;
 import org.knowm.xchart.style.AxesChartStyler;
 
 /** How all charts look: a policy has the same colour in each, ours the only strong one. */
@@ -12,8 +19,8 @@ public final class Look {
     /** Of every picture, pixels. */
     public static final int WIDTH = 920;
 
-    static final Color OURS = new Color(0xC2410C);
-    static final Color INK = new Color(0x1F2937);
+    private static final Color OURS = new Color(0xC2410C);
+    private static final Color INK = new Color(0x1F2937);
     private static final Color FAINT = new Color(0xE5E7EB);
     private static final Color AXIS = new Color(0x6B7280);
     private static final String FAMILY = Font.SANS_SERIF;
@@ -39,6 +46,16 @@ public final class Look {
     /** Colour of a policy. */
     public static Color color(final String policy) {
         return COLORS.getOrDefault(policy, OTHERS);
+    }
+
+    /** Writes a chart as an SVG file, creating the directory if needed. */
+    public static void write(final IChart chart, final Path directory, final String fileName) {
+        try (OutputStream out =
+                Files.newOutputStream(Files.createDirectories(directory).resolve(fileName))) {
+            ChartEncoder.saveChart(chart, out, "svg");
+        } catch (final IOException e) {
+            throw new BenchException("cannot write " + fileName + " to " + directory + ": " + e.getMessage(), e);
+        }
     }
 
     static Font labels() {

@@ -17,9 +17,6 @@ public record Ask(String name, int replicas, int data, int parity, long segmentB
     /** Our name where each decision is a request of its own. */
     public static final String SINGLE = "stowage-single";
 
-    /** Our name where nothing is decoded, reserved or answered: what a policy does that is called. */
-    public static final String CHOICE = "stowage-choice";
-
     /** Our name for shards. */
     public static final String CODED = "stowage-ec-8-3";
 
@@ -33,7 +30,7 @@ public record Ask(String name, int replicas, int data, int parity, long segmentB
     public static Ask named(final String name) {
         return switch (name) {
             case BATCHED -> replicas(name, REPLICAS, EXTENT_BYTES, BATCH);
-            case SINGLE, CHOICE -> replicas(name, REPLICAS, EXTENT_BYTES, 1);
+            case SINGLE -> replicas(name, REPLICAS, EXTENT_BYTES, 1);
             case CODED -> coded(name, DATA, PARITY, EXTENT_BYTES / DATA, BATCH);
             default -> throw new IllegalArgumentException("there is no policy of ours with the name " + name);
         };
@@ -46,11 +43,6 @@ public record Ask(String name, int replicas, int data, int parity, long segmentB
     static Ask coded(
             final String name, final int data, final int parity, final long segmentBytes, final int extentsPerRequest) {
         return new Ask(name, 0, data, parity, segmentBytes, extentsPerRequest);
-    }
-
-    /** Whether only the choice is made: true: there is no request. */
-    boolean isChoiceAlone() {
-        return name.equals(CHOICE);
     }
 
     /** Segments of an extent, each on a node of its own. */

@@ -4,6 +4,7 @@ import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.placement.cluster.Cluster;
 import io.stowage.bench.placement.cluster.ClusterChunk;
 import io.stowage.bench.placement.figure.Feasibility;
+import io.stowage.codecs.ConfigKey;
 import java.util.SplittableRandom;
 
 /**
@@ -62,8 +63,8 @@ public final class FeasibilityCheck {
     }
 
     private void run() {
-        own.configure("HEADROOM_NEW_PPM", 0);
-        own.configure("REBUILD_HEADROOM", 0);
+        own.configure(ConfigKey.HEADROOM_NEW_PPM, 0);
+        own.configure(ConfigKey.REBUILD_HEADROOM, 0);
         disturb();
         while (requests < MAX_REQUESTS && refused < MAX_REFUSED) {
             final Ask ask = anyAsk();

@@ -13,7 +13,6 @@ import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
-import io.stowage.engine.SnapshotSink;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import java.util.Arrays;
@@ -32,7 +31,6 @@ final class OwnCluster implements AutoCloseable {
     private static final int ROWS_PER_FRAGMENT = 512;
     private static final int[] NONE = {};
 
-    private final Limits limits;
     private final LocalEngine local;
     private final BenchFleet fleet;
     private final int[] ids;
@@ -44,7 +42,7 @@ final class OwnCluster implements AutoCloseable {
     OwnCluster(final Cluster cluster, final int toSpare) {
         final int room = cluster.size() + toSpare;
         final int domains = FleetShape.ZONES + cluster.racks().size() + DOMAINS_TO_SPARE;
-        limits = new Limits(room, domains, 16, room, 16, 4 * room, 4 * room, 8 * room);
+        final Limits limits = new Limits(room, domains, 16, room, 16, 4 * room, 4 * room, 8 * room);
         local = BenchFleet.start(limits);
         fleet = new BenchFleet(local);
         ids = new int[room];
@@ -59,16 +57,6 @@ final class OwnCluster implements AutoCloseable {
         ids[count] = fleet.registerChunk(chunk.address(), 0, chunk.capacityBytes());
         fleet.keepAlive(ids[count], chunk.capacityBytes());
         count++;
-    }
-
-    /** How much the engine holds. */
-    Limits limits() {
-        return limits;
-    }
-
-    /** Hands out the state. */
-    void snapshot(final SnapshotSink sink) {
-        local.engine().snapshot(sink);
     }
 
     /** Id of a chunk by its index. */
@@ -114,13 +102,8 @@ final class OwnCluster implements AutoCloseable {
         local.require(local.reportEnd(sender, reportVersion, filled.length, checksum));
     }
 
-    /** Changes a setting, unless this engine does not know it. */
-    void configure(final String key, final long value) {
-        for (final ConfigKey each : ConfigKey.values()) {
-            if (each.name().equals(key)) {
-                fleet.configure(each, value);
-            }
-        }
+    void configure(final ConfigKey key, final long value) {
+        fleet.configure(key, value);
     }
 
     /** Isolates a chunk, or takes it back. */

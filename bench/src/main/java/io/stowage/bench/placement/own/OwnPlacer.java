@@ -4,6 +4,7 @@ import io.stowage.bench.placement.cluster.Cluster;
 import io.stowage.bench.placement.cluster.ClusterChunk;
 import io.stowage.bench.placement.site.Placer;
 import io.stowage.bench.placement.site.Site;
+import io.stowage.codecs.ConfigKey;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,11 +31,11 @@ public final class OwnPlacer implements Placer {
                 ? Ask.replicas(Ask.BATCHED, site.data(), SEGMENT_BYTES, 1)
                 : Ask.coded(Ask.BATCHED, site.data(), site.parity(), SEGMENT_BYTES, 1);
         own = new OwnCluster(cluster(site), 0);
-        own.configure("EXTENT_BYTES", SEGMENT_BYTES);
+        own.configure(ConfigKey.EXTENT_BYTES, SEGMENT_BYTES);
         if (!keepsRoom) {
-            own.configure("HEADROOM_NEW_PPM", 0);
-            own.configure("HEADROOM_PROTECT_PPM", 0);
-            own.configure("REBUILD_HEADROOM", 0);
+            own.configure(ConfigKey.HEADROOM_NEW_PPM, 0);
+            own.configure(ConfigKey.HEADROOM_PROTECT_PPM, 0);
+            own.configure(ConfigKey.REBUILD_HEADROOM, 0);
         }
         indexOfId = new int[own.maxId() + 1];
         for (int i = 0; i < site.rooms().size(); i++) {

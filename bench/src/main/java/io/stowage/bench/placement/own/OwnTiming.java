@@ -33,7 +33,8 @@ final class OwnTiming {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    private final Decider decider;
+    private final Locations locations = new Locations();
+    private final OwnCluster own;
     private final Ask ask;
     private final int slice;
     private long failures;
@@ -41,8 +42,8 @@ final class OwnTiming {
     private long cpuNs;
     private long bytes;
 
-    private OwnTiming(final Decider decider, final Ask ask, final int slice) {
-        this.decider = decider;
+    private OwnTiming(final OwnCluster own, final Ask ask, final int slice) {
+        this.own = own;
         this.ask = ask;
         this.slice = slice;
     }
@@ -62,12 +63,11 @@ final class OwnTiming {
         final int requests = Math.toIntExact(Math.ceilDiv(slice, ask.extentsPerRequest()));
         try (OwnCluster own = new OwnCluster(cluster, 0)) {
             own.fill(used);
-            try (Decider decider = ask.isChoiceAlone() ? new ChoiceDecider(own, ask) : new RequestDecider(own, ask)) {
-                final Timing timing = new OwnTiming(decider, ask, requests * ask.extentsPerRequest())
-                        .measure(cluster.size(), fullPercent, decisions, batches);
-                own.verify();
-                return timing;
-            }
+
+            final Timing timing = new OwnTiming(own, ask, requests * ask.extentsPerRequest())
+                    .measure(cluster.size(), fullPercent, decisions, batches);
+            own.verify();
+            return timing;
         }
     }
 
@@ -117,11 +117,21 @@ final class OwnTiming {
         final long bytesBefore = THREADS.getCurrentThreadAllocatedBytes();
         final long cpuNsBefore = THREADS.getCurrentThreadCpuTime();
         final long nsBefore = System.nanoTime();
-        final int granted = decider.decide(slice);
+        final int granted = decide();
         ns += System.nanoTime() - nsBefore;
         cpuNs += THREADS.getCurrentThreadCpuTime() - cpuNsBefore;
         bytes += THREADS.getCurrentThreadAllocatedBytes() - bytesBefore;
         failures += slice - granted;
-        decider.forget();
+        own.dropReserved();
+    }
+
+    /** Requests one slice of extents, and returns how many were granted. */
+    private int decide() {
+        int segments = 0;
+        for (int done = 0; done < slice; done += ask.extentsPerRequest()) {
+            own.reserve(ask, locations);
+            segments += locations.count();
+        }
+        return segments / ask.segments();
     }
 }
