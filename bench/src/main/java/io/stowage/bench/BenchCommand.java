@@ -40,6 +40,6 @@ final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "which benchmark? There are 'peers', 'micro', 'load', 'space', 'endurance', 'placement', 'recover', 'rebalance', 'may-stop', 'network', 'journal', 'replay', 'memory', 'snapshot', 'fleet', 'cluster', 'failover', 'latency' and 'commands'");
+                "name a benchmark: " + String.join(", ", spec.subcommands().keySet()));
     }
 }

@@ -61,7 +61,7 @@ public final class BenchMain implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "which command? This program has only 'bench'");
+        throw new ParameterException(spec.commandLine(), "missing command; this program has only 'bench'");
     }
 
     private static String text(final Exception exception) {

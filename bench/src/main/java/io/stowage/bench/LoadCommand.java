@@ -36,10 +36,13 @@ final class LoadCommand extends BenchmarkCommand<Report> {
     private boolean quick;
 
     @Option(
-            names = "--door",
+            names = "--transports",
             description =
                     "Compare transports instead: Aeron IPC, Aeron UDP and TLS, with 1 and 64 extents per request.")
-    private boolean door;
+    private boolean transports;
+
+    @Option(names = "--door", hidden = true)
+    private boolean formerTransports;
 
     @Option(
             names = "--peers",
@@ -74,7 +77,7 @@ final class LoadCommand extends BenchmarkCommand<Report> {
             names = "--idle",
             description =
                     "Idle strategy of both threads: backoff, yield, spin, none (default: spin; yield with --quick; backoff"
-                            + " with --door or --peers). With yield, round trips are multiples of that system call's duration.")
+                            + " with --transports or --peers). With yield, round trips are multiples of that system call's duration.")
     private @Nullable String idle;
 
     @Option(
@@ -84,31 +87,32 @@ final class LoadCommand extends BenchmarkCommand<Report> {
 
     @Option(
             names = "--histograms",
-            description = "Directory for the latencies as .hgrm files and pictures (default: none are written).")
+            description = "Directory for the latencies as .hgrm files (default: none are written).")
     private @Nullable Path histograms;
 
     @Override
     Report measure(final PrintStream progress) {
+        transports |= formerTransports;
         if (peers) {
             return besidePeers(progress);
         }
         if (charts != null) {
-            throw new IllegalArgumentException("--charts goes with --peers; --histograms draws the latencies");
+            throw new IllegalArgumentException("--charts requires --peers; use --histograms to save latencies");
         }
-        if (!door) {
+        if (!transports) {
             return LoadBenchmark.run(options(), progress);
         }
         if (rate != null || garbageCommands != null || histograms != null) {
             throw new IllegalArgumentException(
-                    "--rate, --garbage-commands and --histograms do not go with --door; leave them out");
+                    "--rate, --garbage-commands and --histograms cannot be used with --transports");
         }
         return DoorBenchmark.run(options(), progress);
     }
 
     private DurableReport besidePeers(final PrintStream progress) {
-        if (door || rate != null || window != null || garbageCommands != null || histograms != null) {
+        if (transports || rate != null || window != null || garbageCommands != null || histograms != null) {
             throw new IllegalArgumentException(
-                    "--door, --rate, --window, --garbage-commands and --histograms do not go with --peers; leave them out");
+                    "--transports, --rate, --window, --garbage-commands and --histograms cannot be used with --peers");
         }
         final LoadOptions options = options();
         return DurableBenchmark.run(
@@ -129,7 +133,7 @@ final class LoadCommand extends BenchmarkCommand<Report> {
         final int chunksDefault = quick ? QUICK_CHUNKS : CHUNKS;
         final long garbageDefault = quick ? QUICK_GARBAGE_COMMANDS : GARBAGE_COMMANDS;
         final IdleStrategyKind idleDefault =
-                door || peers ? IdleStrategyKind.BACKOFF : quick ? IdleStrategyKind.YIELD : IdleStrategyKind.SPIN;
+                transports || peers ? IdleStrategyKind.BACKOFF : quick ? IdleStrategyKind.YIELD : IdleStrategyKind.SPIN;
         return new LoadOptions(
                 seconds == null ? secondsDefault : seconds,
                 chunks == null ? chunksDefault : chunks,

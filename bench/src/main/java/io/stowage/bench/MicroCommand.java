@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "micro",
         description =
-                "The engine and the codecs under JMH, with the garbage of each operation. Fails where the hot path makes any.")
+                "The engine and the codecs under JMH, with the garbage per operation. Fails if the hot path allocates.")
 final class MicroCommand extends BenchmarkCommand<MicroReport> {
 
     @Option(names = "--quick", description = "A few short iterations: a smoke test; timings are not meaningful.")

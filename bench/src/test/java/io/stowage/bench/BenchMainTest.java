@@ -14,7 +14,7 @@ class BenchMainTest {
         assertThat(program.status()).isEqualTo(2);
         assertThat(program.err())
                 .isEqualToIgnoringNewLines(
-                        "stowage: which benchmark? There are 'peers', 'micro', 'load', 'space', 'endurance', 'placement', 'recover', 'rebalance', 'may-stop', 'network', 'journal', 'replay', 'memory', 'snapshot', 'fleet', 'cluster', 'failover', 'latency' and 'commands' (try 'stowage bench --help')");
+                        "stowage: name a benchmark: peers, micro, load, space, endurance, placement, recover, rebalance, may-stop, network, journal, replay, memory, snapshot, fleet, cluster, failover, latency, commands (try 'stowage bench --help')");
     }
 
     @Test
@@ -77,7 +77,6 @@ class BenchMainTest {
 
         assertThat(program.status()).isEqualTo(1);
         assertThat(program.err())
-                .isEqualToIgnoringNewLines(
-                        "stowage: no benchmark has a name like 'NoSuchBenchmark'; run all to see them");
+                .isEqualToIgnoringNewLines("stowage: no benchmark matches 'NoSuchBenchmark'; run all to see them");
     }
 }

@@ -136,8 +136,8 @@ public final class BenchedCluster implements AutoCloseable {
         final long wanted = positions().max().orElseThrow();
         while (positions().min().orElseThrow() < wanted) {
             if (System.nanoTime() - deadlineNs >= 0) {
-                throw new BenchException("a member of " + kind
-                        + " did not get the log within two minutes; what they said is in " + directory);
+                throw new BenchException(
+                        "a member of " + kind + " did not catch up within two minutes; the logs are in " + directory);
             }
             LockSupport.parkNanos(LOOK_INTERVAL_NS);
         }
@@ -216,7 +216,7 @@ public final class BenchedCluster implements AutoCloseable {
             throw new BenchException("'kill' cannot be run (" + e.getMessage() + "); install procps", e);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new BenchException("interrupted while the members of " + kind + " were held", e);
+            throw new BenchException("interrupted while the members of " + kind + " were being signalled", e);
         }
     }
 }

@@ -5,9 +5,8 @@ import static io.stowage.bench.output.Numbers.format;
 import io.stowage.bench.load.LoadReport;
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,13 +27,6 @@ public record ClusterReport(
         Machine machine)
         implements Report {
     private static final double NS_PER_MILLI = 1_000_000.0;
-
-    /** Keeps what is given. */
-    public ClusterReport {
-        ratios = List.copyOf(ratios);
-        figures = List.copyOf(figures);
-        outages = List.copyOf(outages);
-    }
 
     /**
      * Time from a kill of the leader to the next answer in the same session.
@@ -77,20 +69,7 @@ public record ClusterReport(
      * @param medianNs  beside a snapshot, the median of all, nanoseconds.
      * @param longestNs beside any, nanoseconds.
      */
-    public record Stall(int snapshots, int chunks, long spaceRows, long aloneNs, long medianNs, long longestNs) {
-        private String text() {
-            return String.format(
-                    Locale.ROOT,
-                    "a command waits at most %s ms (median of %d: %s ms) while the members save %,d chunks with %,d space rows,"
-                            + " and %s ms without%n%n",
-                    millis(longestNs),
-                    snapshots,
-                    millis(medianNs),
-                    chunks,
-                    spaceRows,
-                    millis(aloneNs));
-        }
-    }
+    public record Stall(int snapshots, int chunks, long spaceRows, long aloneNs, long medianNs, long longestNs) {}
 
     /**
      * The conditions.
@@ -125,37 +104,30 @@ public record ClusterReport(
             double loadAverageAtTheEnd) {}
 
     @Override
-    public String text() {
-        return LoadReport.Ratio.table("stowage / echo", ratios) + "\n\n" + LoadReport.Figures.table(figures, "%,.1f")
-                + "\n\n" + outagesText(outages) + (stall == null ? "" : stall.text()) + conditions();
-    }
-
-    static String outagesText(final List<Outage> outages) {
-        if (outages.isEmpty()) {
-            return "";
+    public void describe(final ReportText out) {
+        LoadReport.describe(out, ratios, figures);
+        describe(out, outages);
+        if (stall != null) {
+            out.value("snapshots", "%d", stall.snapshots);
+            out.value("chunks in a snapshot", "%,d", stall.chunks);
+            out.value("space rows in a snapshot", "%,d", stall.spaceRows);
+            out.value("longest wait during a snapshot, median", "%s ms", millis(stall.medianNs));
+            out.value("longest wait during any snapshot", "%s ms", millis(stall.longestNs));
+            out.value("longest wait without a snapshot", "%s ms", millis(stall.aloneNs));
         }
-        return Table.of(outages)
-                        .column("without service", Outage::of)
-                        .column("kills", Outage::kills)
-                        .column("min ms", each -> millis(each.minNs))
-                        .column("p50 ms", each -> millis(each.p50Ns))
-                        .column("p90 ms", each -> millis(each.p90Ns))
-                        .column("max ms", each -> millis(each.maxNs))
-                        .column("p50 / election timeout", "%.2f", Outage::medianShare)
-                        .text()
-                + "\n\n";
+        out.note("Members are processes on loopback. Each command reserves or frees one extent of 3 thick replicas.");
+        out.conditions(setup, machine);
     }
 
-    private String conditions() {
-        return setup.members() + " members of each on loopback, each a process; those that have no turn stand still;"
-                + " idle strategy " + setup.idleStrategy() + "; a reservation of 1 extent of 3 thick replicas ("
-                + setup.reserveBytes() + " B, reply " + setup.reserveReplyBytes() + " B) or its return ("
-                + setup.freeBytes() + " B, reply " + setup.freeReplyBytes() + " B) a message; " + setup.chunks()
-                + " chunks, half full; window " + setup.window() + "; " + setup.rounds() + " rounds of "
-                + setup.turnMillis() + " ms a turn; sync " + setup.sync() + "; members' journals "
-                + (setup.journal() ? "on" : "off") + '\n'
-                + machine.describe() + " at the start, "
-                + format("%.2f", setup.loadAverageAtTheEnd()) + " at the end\n";
+    static void describe(final ReportText out, final List<Outage> outages) {
+        out.table(outages)
+                .column("without service", Outage::of)
+                .column("kills", Outage::kills)
+                .column("min ms", each -> millis(each.minNs))
+                .column("p50 ms", each -> millis(each.p50Ns))
+                .column("p90 ms", each -> millis(each.p90Ns))
+                .column("max ms", each -> millis(each.maxNs))
+                .column("p50 / election timeout", "%.2f", Outage::medianShare);
     }
 
     static String millis(final long ns) {

@@ -37,7 +37,7 @@ final class EchoSession implements ClusterLink, ControlledEgressListener {
         try {
             session = AeronCluster.connect(context);
         } catch (final AeronException e) {
-            throw new BenchException("the echo's members " + members + " took no session: " + e.getMessage(), e);
+            throw new BenchException("the echo's members " + members + " refused the connection: " + e.getMessage(), e);
         }
     }
 

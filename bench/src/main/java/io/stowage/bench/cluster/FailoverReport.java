@@ -1,11 +1,8 @@
 package io.stowage.bench.cluster;
 
-import static io.stowage.bench.cluster.ClusterReport.millis;
-import static io.stowage.bench.output.Numbers.format;
-import static io.stowage.bench.output.Numbers.verdict;
-
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
+import io.stowage.bench.output.ReportText;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +29,6 @@ public record FailoverReport(
 
     private static final double TARGET = 1.2;
 
-    /** Copies the list. */
-    public FailoverReport {
-        outages = List.copyOf(outages);
-    }
-
     /**
      * Results of the soak test.
      *
@@ -56,18 +48,7 @@ public record FailoverReport(
             long longestStallNs,
             long longestWaitNs,
             double meanLoadAverage,
-            double maxLoadAverage) {
-        private String text() {
-            return "soak test: " + seconds + " s, " + busyThreads + " busy threads, " + format("%,d", chunks)
-                    + " chunks, " + format("%,d", commands) + " commands, " + snapshots + " snapshots\n"
-                    + "needless elections: " + needlessElections + " (target 0, " + verdict(needlessElections == 0)
-                    + "); timeouts of single members: " + memberTimeouts + '\n'
-                    + "longest stall of a consensus thread " + millis(longestStallNs)
-                    + " ms; longest wait of a command " + millis(longestWaitNs) + " ms\n"
-                    + "load average: mean " + format("%.1f", meanLoadAverage) + ", highest "
-                    + format("%.1f", maxLoadAverage) + "\n\n";
-        }
-    }
+            double maxLoadAverage) {}
 
     static FailoverReport of(
             final List<ClusterReport.Outage> outages,
@@ -82,20 +63,20 @@ public record FailoverReport(
     }
 
     @Override
-    public String text() {
-        return ClusterReport.outagesText(outages) + ratioText() + (soak == null ? "" : soak.text())
-                + "members on loopback, each a process, with default timeouts; every write is forced to disk\n"
-                + machine.describe() + " at the start, " + format("%.2f", loadAverageAtTheEnd) + " at the end\n";
-    }
-
-    private String ratioText() {
+    public void describe(final ReportText out) {
+        ClusterReport.describe(out, outages);
         if (ratio != null) {
-            return "median, stowage / etcd " + etcdVersion + ": " + format("%.2f", ratio) + " (target at most " + TARGET
-                    + ", " + verdict(ratio <= TARGET) + ")\n\n";
+            out.atMost("median, stowage / etcd " + etcdVersion, TARGET, ratio, "");
+        } else if (medianNs(outages, STOWAGE).isPresent()) {
+            out.note("There is no comparison, because etcd is not on the PATH (Debian package etcd-server).");
         }
-        return medianNs(outages, STOWAGE).isPresent()
-                ? "no comparison: etcd is not on the PATH (Debian package etcd-server)\n\n"
-                : "";
+        if (soak != null) {
+            out.atMost("needless elections", 0, (double) soak.needlessElections, "");
+            out.conditions(soak);
+        }
+        out.value("load average at the end", "%.2f", loadAverageAtTheEnd);
+        out.note("Members are processes on loopback, with default timeouts. Every write is forced to disk.");
+        out.conditions(machine);
     }
 
     private static Optional<Long> medianNs(final List<ClusterReport.Outage> outages, final String system) {

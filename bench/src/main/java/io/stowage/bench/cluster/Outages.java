@@ -114,7 +114,7 @@ final class Outages {
         do {
             idle.idle(link.poll(handler));
             if (System.nanoTime() - deadlineNs >= 0) {
-                throw new BenchException("no leader answered within two minutes; the last one was killed before");
+                throw new BenchException("no leader answered within two minutes");
             }
         } while (link.offer(buffer, 0, length) <= 0);
     }

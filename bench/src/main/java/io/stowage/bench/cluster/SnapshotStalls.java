@@ -86,7 +86,7 @@ final class SnapshotStalls {
             longestNs = Math.max(longestNs, longestNs());
         }
         if (!snapshot.result()) {
-            throw new BenchException("no member took the request for a snapshot");
+            throw new BenchException("no member accepted the snapshot request");
         }
         return longestNs;
     }

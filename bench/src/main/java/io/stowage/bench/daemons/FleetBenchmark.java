@@ -66,7 +66,7 @@ public final class FleetBenchmark {
             final long connectWorkNs = threads.getCurrentThreadCpuTime() - ownAtBeginNs;
             final double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
 
-            progress.println("watching them for " + options.seconds() + " s");
+            progress.println("measuring for " + options.seconds() + " s");
             final long acksBefore = daemons.acks();
             final long lostBefore = daemons.lost();
             final long pollsBefore = daemons.polls();
@@ -158,7 +158,7 @@ public final class FleetBenchmark {
             daemons.round();
             final long elapsedNs = System.nanoTime() - startNs;
             if (elapsedNs > PATIENCE_NS) {
-                throw new BenchException("after minutes only " + daemons.ackedCount() + " daemons and "
+                throw new BenchException("after five minutes, only " + daemons.ackedCount() + " daemons and "
                         + managers.readyCount() + " extent managers are served");
             }
             chunksMs = chunksMs < 0 && daemons.areAllAcked() ? TimeUnit.NANOSECONDS.toMillis(elapsedNs) : chunksMs;

@@ -1,11 +1,7 @@
 package io.stowage.bench.daemons;
 
-import static io.stowage.bench.output.Numbers.format;
-
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
-import java.util.ArrayList;
-import java.util.List;
+import io.stowage.bench.output.ReportText;
 
 /**
  * What a fleet of chunk daemons costs a server.
@@ -58,39 +54,32 @@ public record FleetReport(
         long managersAgainMs,
         long statusMs)
         implements Report {
-    private record Line(String name, Object value) {}
 
     @Override
-    public String text() {
-        final List<Line> lines = new ArrayList<>();
-        if (lateMs > 0) {
-            lines.add(new Line("their thread is late by", lateMs + " ms"));
-        }
-        lines.add(new Line("all healthy after", healthyMs + " ms"));
-        lines.add(new Line("all had an ack after", connectMs + " ms"));
-        lines.add(new Line("errors until then", connectErrors));
-        lines.add(new Line("their thread had worked for", connectWorkMs + " ms"));
-        lines.add(new Line("the server had worked for", serverWorkMs + " ms"));
-        lines.add(new Line("load average then", format("%.1f", loadAverage)));
-        lines.add(new Line("acks in " + seconds + " s", acks));
-        lines.add(new Line("sessions lost", lost));
-        lines.add(new Line("a daemon: heap", format("%.1f KiB", daemonHeapBytes / 1024.0)));
-        lines.add(new Line("a daemon: one poll", pollNs + " ns"));
-        lines.add(new Line("server: share of a processor", format("%.1f %%", 100 * processorShare)));
-        lines.add(new Line("server: more memory", (memoryBytes >> 20) + " MiB"));
-        lines.add(new Line("server: more descriptors", descriptors));
-        lines.add(new Line("server: log a second", (logBytesPerSecond >> 10) + " KiB"));
-        lines.add(new Line("after kill -9 all again after", againMs + " ms"));
-        lines.add(new Line("status for an operator within", statusMs + " ms"));
+    public void describe(final ReportText out) {
+        out.value("chunk daemons", "%,d", chunks);
+        out.value("added delay of their thread", "%,d ms", lateMs);
+        out.value("all healthy after", "%,d ms", healthyMs);
+        out.value("all acknowledged after", "%,d ms", connectMs);
+        out.value("while connecting: errors", "%,d", connectErrors);
+        out.value("while connecting: CPU time of the daemons", "%,d ms", connectWorkMs);
+        out.value("while connecting: CPU time of the server", "%,d ms", serverWorkMs);
+        out.value("while connecting: load average", "%.1f", loadAverage);
+        out.value("keepalives acknowledged in " + seconds + " s", "%,d", acks);
+        out.value("sessions lost", "%,d", lost);
+        out.value("per daemon: heap", "%.1f KiB", daemonHeapBytes / 1024.0);
+        out.value("per daemon: one poll", "%,d ns", pollNs);
+        out.value("server: share of one core", "%.1f %%", 100 * processorShare);
+        out.value("server: additional memory", "%,d MiB", memoryBytes >> 20);
+        out.value("server: additional file descriptors", "%,d", descriptors);
+        out.value("server: log growth", "%,d KiB/s", logBytesPerSecond >> 10);
+        out.value("all reconnected after kill -9", "%,d ms", againMs);
+        out.value("slowest status query", "%,d ms", statusMs);
         if (managers > 0) {
-            lines.add(new Line("extent managers", managers));
-            lines.add(new Line("all had a session after", managersConnectMs + " ms"));
-            lines.add(new Line("sessions of theirs lost", managersLost));
-            lines.add(new Line("after kill -9 all again after", managersAgainMs + " ms"));
+            out.value("extent managers", "%,d", managers);
+            out.value("extent managers: all connected after", "%,d ms", managersConnectMs);
+            out.value("extent managers: sessions lost", "%,d", managersLost);
+            out.value("extent managers: all reconnected after kill -9", "%,d ms", managersAgainMs);
         }
-        return Table.of(lines)
-                .column("chunk daemons", Line::name)
-                .column(Integer.toString(chunks), Line::value)
-                .text();
     }
 }

@@ -63,7 +63,7 @@ final class ThreeMembers implements FleetServer {
             }
             LockSupport.parkNanos(LOOK_INTERVAL_NS);
         }
-        throw new BenchException("no member leads after minutes; what they said is in " + root);
+        throw new BenchException("no leader was elected within two minutes; the logs are in " + root);
     }
 
     @Override

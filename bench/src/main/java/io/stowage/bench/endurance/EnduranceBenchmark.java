@@ -100,7 +100,7 @@ public final class EnduranceBenchmark {
     private void tell(final long done) {
         progress.printf(
                 Locale.ROOT,
-                "endurance: %,d of %,d commands, %.0f ns each on the processor, %,d bytes of garbage%n",
+                "endurance: %,d of %,d commands, %.0f ns of CPU time each, %,d bytes of garbage%n",
                 done,
                 options.commands(),
                 perCommand(cpuNs),

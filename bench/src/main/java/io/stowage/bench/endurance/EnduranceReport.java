@@ -1,14 +1,10 @@
 package io.stowage.bench.endurance;
 
-import static io.stowage.bench.output.Numbers.format;
-
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * What a run showed.
@@ -51,12 +47,6 @@ public record EnduranceReport(
     /** What the measurement itself may leave on the heap in a whole run, bytes. */
     static final long HARNESS_BYTES = 64 << 10;
 
-    /** Keeps what is given. */
-    public EnduranceReport {
-        results = Map.copyOf(results);
-        tables = List.copyOf(tables);
-    }
-
     /**
      * How full a table is.
      *
@@ -78,45 +68,24 @@ public record EnduranceReport(
     }
 
     @Override
-    public String text() {
-        final String table = Table.of(tables)
+    public void describe(final ReportText out) {
+        out.table(tables)
                 .column("table", TableFill::name)
                 .column("rows", "%,d", TableFill::rows)
                 .column("high water", "%,d", TableFill::highWater)
-                .column("capacity", "%,d", TableFill::capacity)
-                .text();
-        final String answers = results.entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .map(each -> String.format(Locale.ROOT, "%s %,d", each.getKey(), each.getValue()))
-                .collect(Collectors.joining(", "));
-        return String.join(
-                "\n",
-                String.format(Locale.ROOT, "commands          %,d, and %,d queries in between", commands, queries),
-                String.format(
-                        Locale.ROOT,
-                        "time              %.0f ns a command on the processor, %.0f ns by the clock, generator included",
-                        nsPerCommand,
-                        wallNsPerCommand),
-                String.format(
-                        Locale.ROOT,
-                        "off-heap          %,d bytes at the start, %,d at the end",
-                        offHeapBytesStart,
-                        offHeapBytesEnd),
-                String.format(
-                        Locale.ROOT,
-                        "garbage           %,d bytes after the first %,d commands: %.6f a command",
-                        garbageBytes,
-                        warmUpCommands,
-                        bytesPerCommand),
-                "answers           " + answers,
-                format("events            %,d", events),
-                "sums              " + (verified ? "agree with their rows" : "DO NOT AGREE"),
-                "after reports     " + (healed ? "every chunk's view is the truth" : "VIEWS DIFFER FROM THE TRUTH"),
-                "state hash        " + stateHash,
-                "",
-                table,
-                "",
-                machine.describe(),
-                "");
+                .column("capacity", "%,d", TableFill::capacity);
+        out.value("commands", "%,d", commands);
+        results.forEach((result, count) -> out.value("replies with " + result, "%,d", count));
+        out.value("queries", "%,d", queries);
+        out.value("events", "%,d", events);
+        out.value("CPU time per command, with the load generator", "%.0f ns", nsPerCommand);
+        out.value("elapsed time per command", "%.0f ns", wallNsPerCommand);
+        out.value("off-heap memory at the start", "%,d B", offHeapBytesStart);
+        out.value("off-heap memory at the end", "%,d B", offHeapBytesEnd);
+        out.value("garbage after " + warmUpCommands + " warm-up commands", "%,d B", garbageBytes);
+        out.value("totals match their rows", "%s", verified ? "yes" : "NO");
+        out.value("accounting matches the final reports", "%s", healed ? "yes" : "NO");
+        out.value("state hash", "%s", stateHash);
+        out.conditions(options, machine);
     }
 }

@@ -52,7 +52,7 @@ final class Load implements AutoCloseable {
         for (int i = 0; i < chunks.length; i++) {
             chunkIds[i] = fleet.register(shape, i, 0);
             if (chunkIds[i] != chunkIds[0] + i) {
-                throw new IllegalStateException("the ids of the chunks do not follow each other");
+                throw new IllegalStateException("the chunk ids are not consecutive");
             }
             chunks[i] = new BusyChunk(local, random.split(), chunkIds[i]);
             chunks[i].settle();

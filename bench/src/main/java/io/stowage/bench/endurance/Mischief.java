@@ -57,7 +57,7 @@ final class Mischief {
 
     private static void require(final ResultCode expected, final ResultCode result) {
         if (result != expected) {
-            throw new IllegalStateException("what should have been answered " + expected + " was answered " + result);
+            throw new IllegalStateException("the request that should return " + expected + " was answered " + result);
         }
     }
 }

@@ -63,7 +63,7 @@ public final class Grants {
     /** Takes the oldest segment out. */
     public int takeSegment() {
         if (head == tail) {
-            throw new IllegalStateException("nothing is granted that could be given back");
+            throw new IllegalStateException("there is no reservation to free");
         }
         return chunks[(int) head++ & mask];
     }

@@ -26,8 +26,8 @@ public final class Ports {
                 return first;
             }
         }
-        throw new BenchException("no " + count + " ports in a row are free between " + FIRST_PORT + " and " + LAST_PORT
-                + "; end what uses them");
+        throw new BenchException("no " + count + " consecutive ports are free between " + FIRST_PORT + " and "
+                + LAST_PORT + "; stop the processes that use them");
     }
 
     /** Returns a value for {@code cluster.members} with free loopback ports. */

@@ -37,7 +37,7 @@ public final class RunDirectory implements AutoCloseable {
                     : Files.createTempDirectory(Files.createDirectories(parent), "stowage-bench-");
         } catch (final IOException e) {
             throw new BenchException(
-                    "no folder for the files of this run can be made in "
+                    "cannot create a working directory in "
                             + (parent == null ? System.getProperty("java.io.tmpdir") : parent) + " (" + e
                             + "); name another one with --directory",
                     e);

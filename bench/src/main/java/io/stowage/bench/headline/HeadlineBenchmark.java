@@ -190,7 +190,7 @@ public final class HeadlineBenchmark {
     }
 
     private Row rebuild() {
-        progress.println("bench: losing a rack");
+        progress.println("bench: rebuilding a lost rack");
         final Row row = new Row("time to rebuild a lost rack / shortest possible", 2, new LinkedHashMap<>());
         RecoverBenchmark.lostRack(size == Size.QUICK, size.rebuilds, EXTENT_MANAGERS)
                 .time()

@@ -3,8 +3,8 @@ package io.stowage.bench.headline;
 import static io.stowage.bench.output.Numbers.format;
 
 import io.stowage.bench.output.Machine;
-import io.stowage.bench.output.Numbers;
 import io.stowage.bench.output.Report;
+import io.stowage.bench.output.ReportText;
 import io.stowage.bench.output.Table;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +21,6 @@ public record HeadlineReport(
         List<Row> rows, List<Ratio> prefetchingRatios, double floorSyncsPerSecond, List<String> notes, Machine machine)
         implements Report {
     private static final List<String> SYSTEMS = List.of("stowage", "hdfs", "ozone", "ceph");
-
-    /** Keeps what is given. */
-    public HeadlineReport {
-        rows = List.copyOf(rows);
-        prefetchingRatios = List.copyOf(prefetchingRatios);
-        notes = List.copyOf(notes);
-    }
 
     /**
      * One comparison.
@@ -46,27 +39,18 @@ public record HeadlineReport(
     }
 
     /** Stowage's throughput over a peer's: the median of the ratios within a round. */
-    public record Ratio(String peer, double ratio, int target) {
-        String text() {
-            return "with prefetching / " + peer + ": " + format("%.1f", ratio) + " (target " + target + ": "
-                    + Numbers.verdict(ratio >= target) + ")\n";
-        }
-    }
+    public record Ratio(String peer, double ratio, int target) {}
 
     @Override
-    public String text() {
-        final Table<Row> table = Table.of(rows).column("", Row::title);
+    public void describe(final ReportText out) {
+        final Table<Row> table = out.table(rows).column("", Row::title);
         SYSTEMS.forEach(system -> table.column(system, row -> row.cell(system)));
-        final StringBuilder text = new StringBuilder(table.text())
-                .append("\n\nPairs are for 1 / 64 extents a request. Stowage's choice includes reservation and reply.")
-                .append(" The rebuild is simulated,\nby the others' rules and not their products. The disk takes ")
-                .append(format("%,.0f", floorSyncsPerSecond))
-                .append(" fdatasyncs a second.\n")
-                .append(
-                        "With prefetching, the keeper takes each extent from a stock that it refills in durable batches.")
-                .append(" The refills are timed;\nthe application's table is in memory.\n");
-        prefetchingRatios.forEach(ratio -> text.append(ratio.text()));
-        notes.forEach(note -> text.append("note: ").append(note).append('\n'));
-        return text.append(machine.describe()).append('\n').toString();
+        out.value("disk baseline", "%,.0f fdatasyncs/s", floorSyncsPerSecond);
+        prefetchingRatios.forEach(each -> out.atLeast("with prefetching / " + each.peer, each.target, each.ratio, ""));
+        out.note("Pairs are for 1 / 64 extents per request. Stowage's placement includes reservation and reply.");
+        out.note("The rebuild is simulated, with models of the other systems' rules.");
+        out.note("With prefetching, the stock's durable refills are timed. The application's table is in memory.");
+        notes.forEach(out::note);
+        out.conditions(machine);
     }
 }

@@ -48,7 +48,7 @@ final class ForcedFile implements Appending {
             }
             channel.force(false);
         } catch (final IOException e) {
-            throw new BenchException("the file of the floor cannot be forced (" + e.getMessage() + ")", e);
+            throw new BenchException("the baseline file cannot be forced (" + e.getMessage() + ")", e);
         }
         length = 0;
     }
@@ -58,7 +58,7 @@ final class ForcedFile implements Appending {
         try {
             channel.close();
         } catch (final IOException e) {
-            throw new BenchException("the file of the floor cannot be closed (" + e.getMessage() + ")", e);
+            throw new BenchException("the baseline file cannot be closed (" + e.getMessage() + ")", e);
         }
     }
 }

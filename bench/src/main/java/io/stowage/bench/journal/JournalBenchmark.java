@@ -48,7 +48,8 @@ public final class JournalBenchmark {
             return new JournalBenchmark(options, directory.path(), progress).measure();
         } catch (final IOException e) {
             throw new BenchException(
-                    "the files cannot be written (" + e.getMessage() + "); name another folder with --directory", e);
+                    "the files cannot be written (" + e.getMessage() + "); choose another directory with --directory",
+                    e);
         }
     }
 

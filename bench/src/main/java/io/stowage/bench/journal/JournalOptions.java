@@ -27,8 +27,7 @@ public record JournalOptions(
                     "command bytes must be between 8 and " + MAX_COMMAND_BYTES + ", not " + commandBytes);
         }
         if (roundBytes < commandBytes || commits < 1 || rounds < 1) {
-            throw new IllegalArgumentException(
-                    "a round has at least one command and one commit, and there is one round");
+            throw new IllegalArgumentException("rounds, commands per round and commits must be at least 1");
         }
     }
 

@@ -1,10 +1,8 @@
 package io.stowage.bench.journal;
 
-import static io.stowage.bench.output.Numbers.format;
-
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.List;
 
 /**
@@ -21,12 +19,6 @@ public record JournalReport(
     private static final double COPY_TARGET = 3;
     private static final double CHRONICLE_TARGET = 1;
     private static final double COMMIT_TARGET = 0.8;
-
-    /** Keeps what is given. */
-    public JournalReport {
-        appends = List.copyOf(appends);
-        commits = List.copyOf(commits);
-    }
 
     /**
      * Appending, nothing forced. Times are medians of the rounds, ratios medians of the ratios within a round.
@@ -52,32 +44,23 @@ public record JournalReport(
     public record Commit(int batch, double floorPerSecond, double ownPerSecond, double share) {}
 
     @Override
-    public String text() {
-
-        final String append = Table.of(appends)
-                .column("commands a batch", Append::batch)
-                .column("ours / copy", "%.2f", Append::toCopy)
-                .column("ours / Chronicle", "%.2f", Append::toChronicle)
+    public void describe(final ReportText out) {
+        out.table(appends)
+                .column("append, batch size", Append::batch)
                 .column("copy ns", "%.1f", Append::copyNs)
                 .column("Chronicle ns", "%.1f", Append::chronicleNs)
-                .column("ours ns", "%.1f", Append::ownNs)
-                .verdict("target", each -> each.toCopy <= COPY_TARGET && each.toChronicle < CHRONICLE_TARGET)
-                .text();
-        final String commit = Table.of(commits)
-                .column("commands a batch", Commit::batch)
-                .column("ours / fdatasync", "%.2f", Commit::share)
+                .column("stowage ns", "%.1f", Append::ownNs);
+        out.table(commits)
+                .column("group commit, batch size", Commit::batch)
                 .column("fdatasync /s", "%,.0f", Commit::floorPerSecond)
-                .column("ours /s", "%,.0f", Commit::ownPerSecond)
-                .verdict("target", each -> each.share >= COMMIT_TARGET)
-                .text();
-        return "Appending commands of " + options.commandBytes() + " bytes, nothing forced; a command\n"
-                + append
-                + "\nTarget: at most " + format("%.0f", COPY_TARGET)
-                + " x a copy of the same bytes into a mapped file, and less than one Chronicle excerpt a command.\n\n"
-                + "Group commit (sync = batch), batches a second\n"
-                + commit
-                + "\nTarget: at least " + format("%.0f %%", 100 * COMMIT_TARGET)
-                + " of writing the same bytes into an allotted file, each followed by fdatasync.\n"
-                + options.rounds() + " rounds, file system " + fileSystem + "; " + machine.describe() + '\n';
+                .column("stowage /s", "%,.0f", Commit::ownPerSecond);
+        for (final Append each : appends) {
+            out.atMost("append / mapped copy, batches of " + each.batch, COPY_TARGET, each.toCopy, "");
+            out.atMost("append / Chronicle, batches of " + each.batch, CHRONICLE_TARGET, each.toChronicle, "");
+        }
+        commits.forEach(
+                each -> out.atLeast("commits / fdatasyncs, batches of " + each.batch, COMMIT_TARGET, each.share, ""));
+        out.note("Append times are per command, without syncs. The file system is " + fileSystem + ".");
+        out.conditions(options, machine);
     }
 }

@@ -23,7 +23,7 @@ final class OwnJournal implements Appending {
     @Override
     public void append(final DirectBuffer command, final int length) {
         if (appender.append(SESSION, 0, command, 0, length) == JournalAppender.BATCH_FULL) {
-            throw new IllegalArgumentException("a batch of the benchmark does not fit: take fewer or shorter commands");
+            throw new IllegalArgumentException("a batch of the benchmark does not fit: use fewer or shorter commands");
         }
     }
 

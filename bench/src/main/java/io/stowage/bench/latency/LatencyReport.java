@@ -1,11 +1,8 @@
 package io.stowage.bench.latency;
 
-import static io.stowage.bench.output.Numbers.format;
-
 import io.stowage.bench.output.Machine;
-import io.stowage.bench.output.Numbers;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +31,6 @@ public record LatencyReport(
     private static final double NS_PER_SECOND = 1e9;
     private static final long PEAK_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final String MS = "%,.3f";
-
-    /** Copies the lists. */
-    public LatencyReport {
-        events = List.copyOf(events);
-        timeline = List.copyOf(timeline);
-    }
 
     /**
      * The allocations of one thread that were due in a period.
@@ -108,24 +99,8 @@ public record LatencyReport(
     }
 
     @Override
-    public String text() {
-        final StringBuilder text = new StringBuilder(percentiles())
-                .append("\n\n")
-                .append(byEvent())
-                .append("\n\n");
-        events.stream()
-                .filter(event -> !event.evidence().isEmpty())
-                .forEach(event -> text.append(event.name() + ": " + event.evidence() + '\n'));
-        return text + "target, no allocation with prefetching waits for a round trip: "
-                + Numbers.verdict(total.prefetching().waited() == 0) + '\n'
-                + "Latency counts from when an allocation was due. The baseline keeps the schedule and does nothing.\n"
-                + format("%,d", rate) + " allocations a second by each keeper; three members, " + format("%,d", chunks)
-                + " chunks, election timeout " + electionTimeoutMs + " ms\n"
-                + machine.describe() + " at the start, " + format("%.2f", loadAverageAtTheEnd) + " at the end\n";
-    }
-
-    private String percentiles() {
-        return Table.of(List.of(
+    public void describe(final ReportText out) {
+        out.table(List.of(
                         Map.entry("with prefetching", total.prefetching()),
                         Map.entry("without prefetching", total.roundTrip()),
                         Map.entry("baseline", total.baseline())))
@@ -137,32 +112,25 @@ public record LatencyReport(
                 .column("p99", MS, row -> row.getValue().p99Ns() / NS_PER_MS)
                 .column("p99.9", MS, row -> row.getValue().p999Ns() / NS_PER_MS)
                 .column("p99.99", MS, row -> row.getValue().p9999Ns() / NS_PER_MS)
-                .column("max", MS, row -> row.getValue().maxNs() / NS_PER_MS)
-                .text();
-    }
-
-    private String byEvent() {
-        return Table.of(events)
+                .column("max", MS, row -> row.getValue().maxNs() / NS_PER_MS);
+        out.table(events)
                 .column("event", Event::name)
                 .column("elections", Event::elections)
-                .column(
-                        "allocations",
-                        "%,d",
-                        event -> event.latency().prefetching().allocations())
-                .column(
-                        "with: waited",
-                        "%,d",
-                        event -> event.latency().prefetching().waited())
-                .column("max ms", MS, event -> event.latency().prefetching().maxNs() / NS_PER_MS)
-                .column(
-                        "without: waited",
-                        "%,d",
-                        event -> event.latency().roundTrip().waited())
-                .column("max ms", MS, event -> event.latency().roundTrip().maxNs() / NS_PER_MS)
-                .column(
-                        "baseline: max ms",
-                        MS,
-                        event -> event.latency().baseline().maxNs() / NS_PER_MS)
-                .text();
+                .column("allocations", "%,d", event -> event.latency.prefetching.allocations)
+                .column("with: waited", "%,d", event -> event.latency.prefetching.waited)
+                .column("max ms", MS, event -> event.latency.prefetching.maxNs / NS_PER_MS)
+                .column("without: waited", "%,d", event -> event.latency.roundTrip.waited)
+                .column("max ms", MS, event -> event.latency.roundTrip.maxNs / NS_PER_MS)
+                .column("baseline: max ms", MS, event -> event.latency.baseline.maxNs / NS_PER_MS);
+        out.atMost("allocations that waited despite prefetching", 0, total.prefetching.waited, "");
+        events.stream()
+                .filter(event -> !event.evidence.isEmpty())
+                .forEach(event -> out.note(event.name + ": " + event.evidence));
+        out.note("Latency counts from when an allocation was due. The baseline keeps the schedule and does nothing.");
+        out.value("allocations per keeper", "%,d/s", rate);
+        out.value("chunks", "%,d", chunks);
+        out.value("election timeout of the three members", "%,d ms", electionTimeoutMs);
+        out.value("load average at the end", "%.2f", loadAverageAtTheEnd);
+        out.conditions(machine);
     }
 }

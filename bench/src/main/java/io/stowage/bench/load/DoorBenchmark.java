@@ -111,7 +111,7 @@ public final class DoorBenchmark implements AutoCloseable {
     }
 
     private List<Field> connect() {
-        progress.println("bench: making " + options.chunks() + " chunks");
+        progress.println("bench: registering " + options.chunks() + " chunks");
         final Aeron aeron = keep(server.connectAeron());
         server.build(aeron, shape);
         final Client ipc = client(aeron, "Aeron IPC", BenchFleet.FILLING_EM + 1, Protocol.IPC_CHANNEL);

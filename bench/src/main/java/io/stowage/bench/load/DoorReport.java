@@ -1,23 +1,14 @@
 package io.stowage.bench.load;
 
-import static io.stowage.bench.output.Numbers.format;
-
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the ways to one server showed. Look at the ratios first: all ways had the same machine at nearly the same time. */
 public record DoorReport(List<Ratio> ratios, List<Figures> figures, Setup setup, Machine machine) implements Report {
     private static final double NS_PER_MICRO = 1_000.0;
-    private static final double PERCENT = 100;
-
-    /** Keeps what is given. */
-    public DoorReport {
-        ratios = List.copyOf(ratios);
-        figures = List.copyOf(figures);
-    }
 
     /** A figure of TLS over that of another way, with so many extents a request; median, least and greatest of the rounds. */
     public record Ratio(String name, String over, int extents, double median, double min, double max) {}
@@ -50,29 +41,24 @@ public record DoorReport(List<Ratio> ratios, List<Figures> figures, Setup setup,
             double loadAverageAtTheEnd) {}
 
     @Override
-    public String text() {
-        final String ofRatios = Table.of(ratios)
+    public void describe(final ReportText out) {
+        out.table(ratios)
                 .column("TLS", Ratio::name)
-                .column("over", Ratio::over)
+                .column("relative to", Ratio::over)
                 .column("extents", Ratio::extents)
                 .column("median", "%.2f", Ratio::median)
                 .column("min", "%.2f", Ratio::min)
-                .column("max", "%.2f", Ratio::max)
-                .text();
-        final String ofFigures = Table.of(figures)
-                .column("way", Figures::way)
+                .column("max", "%.2f", Ratio::max);
+        out.table(figures)
+                .column("transport", Figures::way)
                 .column("extents", Figures::extents)
                 .column("request B", Figures::reserveBytes)
                 .column("reply B", Figures::reserveReplyBytes)
                 .column("p50 us", "%,.1f", each -> each.p50Ns() / NS_PER_MICRO)
                 .column("p99 us", "%,.1f", each -> each.p99Ns() / NS_PER_MICRO)
-                .column("extents/s", "%,.0f", Figures::extentsPerSecond)
-                .text();
-        return ofRatios + "\n\n" + ofFigures + "\n\nidle strategy " + setup.idleStrategy()
-                + "; the server's loop, media driver and door have a thread each, and so has the client; "
-                + setup.chunks() + " chunks, half full; window " + setup.window() + "; " + setup.rounds()
-                + " rounds of " + setup.sliceMillis() + " ms a turn\n" + machine.describe() + " at the start, "
-                + format("%.2f", setup.loadAverageAtTheEnd()) + " at the end; had "
-                + format("%.0f", PERCENT * setup.cpuShare()) + " % of two processors\n";
+                .column("extents/s", "%,.0f", Figures::extentsPerSecond);
+        out.note(
+                "Event loop, media driver, TLS listener and client have a thread each. The CPU share is of two cores.");
+        out.conditions(setup, machine);
     }
 }

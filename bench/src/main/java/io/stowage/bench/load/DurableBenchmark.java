@@ -107,7 +107,7 @@ public final class DurableBenchmark implements AutoCloseable {
     }
 
     private DurableReport compare(final FleetShape shape, final Machine machine) throws IOException {
-        progress.println("bench: making " + shape.chunks() + " chunks");
+        progress.println("bench: registering " + shape.chunks() + " chunks");
         final int clients =
                 options.demands().stream().mapToInt(Demand::clients).max().orElseThrow();
         try (DurableServer server = new DurableServer(directory.resolve(OURS), shape, 2 * clients, options.idle());

@@ -1,10 +1,8 @@
 package io.stowage.bench.load;
 
-import static io.stowage.bench.output.Numbers.format;
-
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +15,6 @@ import org.jspecify.annotations.Nullable;
 public record DurableReport(
         List<Figures> figures, double floorSyncsPerSecond, List<String> notes, Setup setup, Machine machine)
         implements Report {
-    /** Keeps what is given. */
-    public DurableReport {
-        figures = List.copyOf(figures);
-        notes = List.copyOf(notes);
-    }
 
     /**
      * One system under one demand.
@@ -65,28 +58,24 @@ public record DurableReport(
             double loadAverageAtTheEnd) {}
 
     @Override
-    public String text() {
-        final StringBuilder text = new StringBuilder(Table.of(figures)
+    public void describe(final ReportText out) {
+        out.table(figures)
                 .column("placed and durable", Figures::title)
                 .column("clients", each -> each.demand().clients())
-                .column("a request", each -> each.demand().extents())
+                .column("per request", each -> each.demand().extents())
                 .column("extents/s", "%,.0f", Figures::extentsPerSecond)
                 .column("min", "%,.0f", Figures::min)
                 .column("max", "%,.0f", Figures::max)
                 .column("stowage / this", "%.2f", Figures::oursOverThis)
                 .column("prefetching / this", "%.2f", Figures::prefetchingOverThis)
                 .column(
-                        "extents a sync",
+                        "extents per sync",
                         "%,.1f",
                         each -> each.syncs() == 0 ? null : (double) each.extents() / each.syncs())
-                .column("records an extent", "%.3f", each -> (double) each.records() / each.extents())
-                .text());
-        text.append("\n\nfloor: ").append(format("%,.0f", floorSyncsPerSecond));
-        text.append(" fdatasyncs a second on ").append(setup.fileSystem()).append('\n');
-        notes.forEach(note -> text.append("note: ").append(note).append('\n'));
-        return text + "three replicas among " + setup.chunks() + " chunks, half full; idle strategy "
-                + setup.idleStrategy() + "; " + setup.rounds() + " rounds of " + setup.sliceMillis()
-                + " ms a turn; bench/peers/README.md says what differs\n" + machine.describe() + " at the start, "
-                + format("%.2f", setup.loadAverageAtTheEnd()) + " at the end\n";
+                .column("records per extent", "%.3f", each -> (double) each.records() / each.extents());
+        out.value("disk baseline", "%,.0f fdatasyncs/s", floorSyncsPerSecond);
+        out.note("Extents have three replicas. bench/peers/README.md describes how the systems differ.");
+        notes.forEach(out::note);
+        out.conditions(setup, machine);
     }
 }

@@ -99,7 +99,7 @@ final class DurableServer implements AutoCloseable {
     void requireInTime(final long overNs) {
         server.requireRunning();
         if (overNs > PATIENCE_NS) {
-            throw new BenchException("requests were not answered within a minute; look for errors of the server above");
+            throw new BenchException("requests were not answered within a minute; see the server errors above");
         }
     }
 

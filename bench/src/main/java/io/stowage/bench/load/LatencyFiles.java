@@ -32,7 +32,7 @@ final class LatencyFiles {
         } catch (final IOException e) {
             throw new BenchException(
                     "the histograms cannot be written to " + directory + " (" + e.getMessage()
-                            + "); name another folder with --histograms",
+                            + "); choose another directory with --histograms",
                     e);
         }
     }

@@ -75,7 +75,7 @@ public final class LoadBenchmark implements AutoCloseable {
     }
 
     private LoadReport measure() {
-        progress.println("bench: making " + options.chunks() + " chunks");
+        progress.println("bench: registering " + options.chunks() + " chunks");
         final FleetShape shape = new FleetShape(options.chunks());
         host.turn(server::doWork);
         final Aeron aeron = keep(server.connectAeron());

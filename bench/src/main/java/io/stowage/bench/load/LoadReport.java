@@ -1,12 +1,9 @@
 package io.stowage.bench.load;
 
-import static io.stowage.bench.output.Numbers.format;
-
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,13 +16,6 @@ import org.jspecify.annotations.Nullable;
 public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garbage, Setup setup, Machine machine)
         implements Report {
     private static final double NS_PER_MICRO = 1_000.0;
-    private static final double PERCENT = 100;
-
-    /** Keeps what is given. */
-    public LoadReport {
-        ratios = List.copyOf(ratios);
-        figures = List.copyOf(figures);
-    }
 
     /**
      * Server over echo.
@@ -37,19 +27,7 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
      * @param target that the median should keep.
      * @param met    whether it does.
      */
-    public record Ratio(String name, double median, double min, double max, double target, boolean met) {
-        /** Ratios for people, under a title that says of what. */
-        public static String table(final String title, final List<Ratio> ratios) {
-            return Table.of(ratios)
-                    .column(title, Ratio::name)
-                    .column("median", "%.2f", Ratio::median)
-                    .column("min", "%.2f", Ratio::min)
-                    .column("max", "%.2f", Ratio::max)
-                    .column("target", "%.2f", Ratio::target)
-                    .verdict("", Ratio::met)
-                    .text();
-        }
-    }
+    public record Ratio(String name, double median, double min, double max, double target, boolean met) {}
 
     /**
      * Figures of one kind of load, over all rounds.
@@ -73,19 +51,6 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
             long maxNs,
             long commands,
             double commandsPerSecond) {
-        /** Figures for people, with times in a format for microseconds. */
-        public static String table(final List<Figures> figures, final String micros) {
-            return Table.of(figures)
-                    .column("load", Figures::load)
-                    .column("of", Figures::of)
-                    .column("p50 us", micros, each -> each.micros(each.p50Ns))
-                    .column("p90 us", micros, each -> each.micros(each.p90Ns))
-                    .column("p99 us", micros, each -> each.micros(each.p99Ns))
-                    .column("p99.9 us", micros, each -> each.micros(each.p999Ns))
-                    .column("max us", micros, each -> each.micros(each.maxNs))
-                    .column("commands/s", "%,.0f", Figures::commandsPerSecond)
-                    .text();
-        }
 
         private @Nullable Double micros(final long ns) {
             return roundTrips > 0 ? ns / NS_PER_MICRO : null;
@@ -143,35 +108,30 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
             double loadAverageAtTheEnd) {}
 
     @Override
-    public String text() {
-        return Ratio.table("server / echo", ratios) + "\n\n" + Figures.table(figures, "%,.2f") + "\n\n" + stallsText()
-                + "\n" + garbageText() + "\n\n" + conditions();
+    public void describe(final ReportText out) {
+        describe(out, ratios, figures);
+        out.value("garbage of the server thread in " + garbage.commands() + " commands", "%,d B", garbage.bytes());
+        out.note("A stall is a gap of over 1 us on a thread that only reads the clock. The CPU share is of two cores.");
+        out.conditions(setup, machine);
     }
 
-    private String stallsText() {
-        return format(
-                "with nothing to do but read the clock, one of the two threads stands still for more than a microsecond"
-                        + " %,.0f times a second",
-                setup.stallsPerSecond());
-    }
-
-    private String garbageText() {
-        return String.format(
-                Locale.ROOT,
-                "the server's thread allocated %,d bytes over %,d commands",
-                garbage.bytes(),
-                garbage.commands());
-    }
-
-    private String conditions() {
-        return "idle strategy " + setup.idleStrategy() + "; " + setup.threads() + "; " + setup.payload() + " ("
-                + setup.reserveBytes() + " B, reply " + setup.reserveReplyBytes() + " B; free " + setup.freeBytes()
-                + " B, reply " + setup.freeReplyBytes() + " B); " + setup.chunks() + " chunks, half full; open loop "
-                + setup.rate() + " commands/s; window " + setup.window() + "; " + setup.rounds() + " rounds of "
-                + setup.sliceMillis() + " ms a turn; journal sync=" + setup.journalSync() + " on "
-                + setup.journalFileSystem() + ", " + setup.journalBytes() + " bytes written\n" + machine.describe()
-                + " at the start, " + format("%.2f", setup.loadAverageAtTheEnd())
-                + " at the end; had " + format("%.0f", PERCENT * setup.cpuShare())
-                + " % of two processors\n";
+    /** Adds the tables that compare Stowage with an echo. */
+    public static void describe(final ReportText out, final List<Ratio> ratios, final List<Figures> figures) {
+        out.table(ratios)
+                .column("stowage / echo", Ratio::name)
+                .column("median", "%.2f", Ratio::median)
+                .column("min", "%.2f", Ratio::min)
+                .column("max", "%.2f", Ratio::max)
+                .column("target", "%.2f", Ratio::target)
+                .verdict("", Ratio::met);
+        out.table(figures)
+                .column("load", Figures::load)
+                .column("system", Figures::of)
+                .column("p50 us", "%,.2f", each -> each.micros(each.p50Ns))
+                .column("p90 us", "%,.2f", each -> each.micros(each.p90Ns))
+                .column("p99 us", "%,.2f", each -> each.micros(each.p99Ns))
+                .column("p99.9 us", "%,.2f", each -> each.micros(each.p999Ns))
+                .column("max us", "%,.2f", each -> each.micros(each.maxNs))
+                .column("commands/s", "%,.0f", Figures::commandsPerSecond);
     }
 }

@@ -2,19 +2,13 @@ package io.stowage.bench.load;
 
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.List;
-import java.util.Locale;
 
 /** Stop checks by the size of the keeper's table. */
 public record MayStopReport(List<Row> rows, int chunks, int checks, Machine machine) implements Report {
     private static final double TARGET_MS = 5_000;
     private static final double TARGET_POLL_RATIO = 2;
-
-    /** Copies the list. */
-    public MayStopReport {
-        rows = List.copyOf(rows);
-    }
 
     /**
      * One table.
@@ -51,25 +45,22 @@ public record MayStopReport(List<Row> rows, int chunks, int checks, Machine mach
     }
 
     @Override
-    public String text() {
-        return Table.of(rows)
-                        .column("extents", "%,d", Row::extents)
-                        .column("answer, ms", "%.0f", Row::medianMs)
-                        .column("slowest, ms", "%.0f", Row::slowestMs)
-                        .column("longest poll, ms", "%.1f", Row::longestPollMs)
-                        .column("at start, ms", "%.1f", Row::longestStartPollMs)
-                        .column("longest / first table's", "%.2f", this::pollRatio)
-                        .column("one walk, ms", "%.1f", Row::walkMs)
-                        .column("longest poll / walk", "%.3f", row -> row.longestPollMs / row.walkMs)
-                        .column("bytes an extent", "%.1f", Row::bytesPerExtent)
-                        .column("wrong", Row::wrongAnswers)
-                        .verdict("target", row -> row.slowestMs <= TARGET_MS && pollRatio(row) <= TARGET_POLL_RATIO)
-                        .text()
-                + String.format(
-                        Locale.ROOT,
-                        "%nTarget: an answer within 5 s, and no poll over twice the first table's longest. %,d chunks, %d checks a table; %s%n",
-                        chunks,
-                        checks,
-                        machine.describe());
+    public void describe(final ReportText out) {
+        out.table(rows)
+                .column("extents", "%,d", Row::extents)
+                .column("answer, ms", "%.0f", Row::medianMs)
+                .column("slowest, ms", "%.0f", Row::slowestMs)
+                .column("longest poll, ms", "%.1f", Row::longestPollMs)
+                .column("at start, ms", "%.1f", Row::longestStartPollMs)
+                .column("longest / first table's", "%.2f", this::pollRatio)
+                .column("one scan, ms", "%.1f", Row::walkMs)
+                .column("longest poll / scan", "%.3f", row -> row.longestPollMs / row.walkMs)
+                .column("bytes per extent", "%.1f", Row::bytesPerExtent)
+                .column("wrong", Row::wrongAnswers)
+                .verdict("target", row -> row.slowestMs <= TARGET_MS && pollRatio(row) <= TARGET_POLL_RATIO);
+        out.value("chunks", "%,d", chunks);
+        out.value("checks per table", "%d", checks);
+        out.note("The target is an answer within 5 s, and no poll over twice the longest with the first table.");
+        out.conditions(machine);
     }
 }

@@ -38,7 +38,7 @@ final class SelfSigned {
             process.getOutputStream().close();
             final String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.onExit().join().exitValue() != 0) {
-                throw new BenchException(keytool + " made no certificate: " + said.strip());
+                throw new BenchException(keytool + " failed to create a certificate: " + said.strip());
             }
             final KeyStore made = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
             final Path certificate = write(

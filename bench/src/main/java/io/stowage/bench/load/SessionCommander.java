@@ -41,11 +41,11 @@ public final class SessionCommander extends Commander {
     private void step(final long deadlineNs) {
         idle.idle(session.poll(this::onFrame));
         if (session.state() != StowageClient.State.OPEN) {
-            throw new BenchException("the session ended while the fleet was made: " + session.lossText());
+            throw new BenchException("the session ended during fleet setup: " + session.lossText());
         }
         if (System.nanoTime() - deadlineNs >= 0) {
             throw new BenchException(
-                    "a command was not answered within a minute while the fleet was made; look for errors of the server above");
+                    "a command was not answered within a minute during fleet setup; see the server errors above");
         }
     }
 

@@ -73,7 +73,7 @@ public final class SnapshotBenchmark {
     }
 
     private long fill(final Aeron aeron) {
-        progress.println("bench: making " + options.chunks() + " chunks");
+        progress.println("bench: registering " + options.chunks() + " chunks");
         final int[] chunks = server.build(aeron, new FleetShape(options.chunks()));
         progress.println("bench: " + options.extentManagers() + " extent managers report");
         long rows = 0;

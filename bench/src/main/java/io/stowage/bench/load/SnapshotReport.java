@@ -1,12 +1,9 @@
 package io.stowage.bench.load;
 
-import static io.stowage.bench.output.Numbers.verdict;
-
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * What a server under load notices of its snapshots.
@@ -27,11 +24,6 @@ public record SnapshotReport(
         implements Report {
     private static final double TARGET_MS = 50;
     private static final double NS_PER_MICRO = 1_000.0;
-
-    /** Keeps what is given. */
-    public SnapshotReport {
-        phases = List.copyOf(phases);
-    }
 
     /**
      * The same load, with or without a snapshot beside it.
@@ -54,37 +46,20 @@ public record SnapshotReport(
             long commands) {}
 
     @Override
-    public String text() {
-        final String table = Table.of(phases)
-                .column("the loop", Phase::name)
+    public void describe(final ReportText out) {
+        out.table(phases)
+                .column("event loop", Phase::name)
                 .column("longest pause ms", "%,.1f", Phase::pauseMs)
-                .column("of all rounds", "%,.1f", Phase::longestPauseMs)
+                .column("worst round", "%,.1f", Phase::longestPauseMs)
                 .column("p50 us", "%,.1f", each -> each.p50Ns / NS_PER_MICRO)
                 .column("p99 us", "%,.1f", each -> each.p99Ns / NS_PER_MICRO)
                 .column("p99.9 us", "%,.1f", each -> each.p999Ns / NS_PER_MICRO)
                 .column("max us", "%,.1f", each -> each.maxNs / NS_PER_MICRO)
-                .column("commands", "%,d", Phase::commands)
-                .text();
-        final double longest = phases.getLast().longestPauseMs();
-        return table
-                + String.format(
-                        Locale.ROOT,
-                        "%n%nlongest pause while a snapshot is made: %.1f ms of at most %.0f: %s%n",
-                        longest,
-                        TARGET_MS,
-                        verdict(longest <= TARGET_MS))
-                + String.format(
-                        Locale.ROOT,
-                        "%d snapshots of %.1f MiB, each made in %,.0f ms; %,d chunks x %d extent managers, %,d space rows;"
-                                + " %,d commands/s; three threads: loop with media driver, client, snapshot%n",
-                        options.rounds(),
-                        snapshotBytes / (double) (1 << 20),
-                        snapshotMs,
-                        options.chunks(),
-                        options.extentManagers(),
-                        spaceRows,
-                        options.rate())
-                + machine.describe()
-                + '\n';
+                .column("commands", "%,d", Phase::commands);
+        out.value("space rows", "%,d", spaceRows);
+        out.value("snapshot size", "%,d B", snapshotBytes);
+        out.value("time per snapshot", "%,.0f ms", snapshotMs);
+        out.atMost("longest pause during a snapshot", TARGET_MS, phases.getLast().longestPauseMs, "ms");
+        out.conditions(options, machine);
     }
 }

@@ -28,7 +28,7 @@ public final class SnapshotThread<T> {
             Thread.currentThread().interrupt();
             throw new BenchException("interrupted while a snapshot was made", e);
         } catch (final ExecutionException e) {
-            throw new BenchException("no snapshot was made: " + e.getCause(), e);
+            throw new BenchException("the snapshot failed: " + e.getCause(), e);
         }
     }
 }

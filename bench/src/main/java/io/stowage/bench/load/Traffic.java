@@ -146,7 +146,7 @@ public final class Traffic {
     /** Number that the next new command gets, once nothing waits. */
     long nextCorrelationId() {
         if (waitingLength != 0) {
-            throw new IllegalStateException("a command still waits to be taken");
+            throw new IllegalStateException("a command is still waiting to be sent");
         }
         return frames.correlationId() + 1;
     }
@@ -215,7 +215,7 @@ public final class Traffic {
             final long correlationId = reserved.header().correlationId();
             final ResultCode result = reserved.header().result();
             if (result != ResultCode.OK || !grants.add(reserved)) {
-                refusal = "a reservation was answered " + result + "; the benchmark needs them all granted";
+                refusal = "a reservation was answered " + result + "; all must succeed";
                 return true;
             }
             received++;
@@ -229,8 +229,8 @@ public final class Traffic {
             final long correlationId = freed.header().correlationId();
             final ResultCode result = freed.header().result();
             if (result != ResultCode.OK) {
-                refusal = "a free was answered " + result + " / "
-                        + freed.header().reason() + "; the benchmark needs them all taken";
+                refusal =
+                        "a free was answered " + result + " / " + freed.header().reason() + "; all must succeed";
                 return true;
             }
             received++;
@@ -247,8 +247,8 @@ public final class Traffic {
         if (idleDeadlineNs == 0) {
             idleDeadlineNs = nowNs + DEADLINE_NS;
         } else if (nowNs - idleDeadlineNs >= 0) {
-            throw new BenchException((sent - received)
-                    + " commands were not answered within a minute; look for errors of the server above");
+            throw new BenchException(
+                    (sent - received) + " commands were not answered within a minute; see the server errors above");
         }
     }
 

@@ -65,8 +65,7 @@ public final class MicroBenchmarks {
                             OutputFormatFactory.createFormatInstance(progress, VerboseMode.NORMAL))
                     .run();
         } catch (final NoBenchmarksException e) {
-            throw new BenchException(
-                    "no benchmark has a name like '" + options.include() + "'; run all to see them", e);
+            throw new BenchException("no benchmark matches '" + options.include() + "'; run all to see them", e);
         } catch (final RunnerException e) {
             throw new BenchException("the benchmarks did not run: " + e.getMessage(), e);
         }

@@ -1,10 +1,10 @@
 package io.stowage.bench.micro;
 
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Numbers;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * All rows of a run.
@@ -21,11 +21,6 @@ public record MicroReport(
         MicroOptions options,
         Machine machine)
         implements Report {
-    /** Keeps what is given. */
-    public MicroReport {
-        results = List.copyOf(results);
-        jvmArguments = List.copyOf(jvmArguments);
-    }
 
     @Override
     public boolean hasFailed() {
@@ -33,8 +28,8 @@ public record MicroReport(
     }
 
     @Override
-    public String text() {
-        final String table = Table.of(results)
+    public void describe(final ReportText out) {
+        out.table(results)
                 .column("benchmark", MicroResult::benchmark)
                 .column("chunks", MicroResult::chunks)
                 .column("ns/op", "%.1f", MicroResult::nsPerOp)
@@ -43,25 +38,13 @@ public record MicroReport(
                 .column("on cpu", "%.2f", MicroResult::cpuShare)
                 .column("cpu ns/op", "%.1f", MicroResult::cpuNsPerOp)
                 .column("B/op", "%.3f", MicroResult::bytesPerOp)
-                .column("x copy", "%.1f", MicroResult::timesTheFloor)
-                .text();
-        final StringBuilder text = new StringBuilder(table)
-                .append(
-                        "\n\n'best ns': the fastest iteration. 'on cpu': well below 1 says that other processes disturbed it;")
-                .append(
-                        "\n'cpu ns/op': ns/op less the waiting for them. 'x copy': that, over that of the floor, which is")
-                .append("\na copy of the bytes of request and reply in the same run.\n")
-                .append(machine.describe())
-                .append('\n');
-        for (final MicroResult each : results) {
-            if (each.makesGarbage()) {
-                text.append(String.format(
-                        Locale.ROOT,
-                        "FAILED: %s makes %.1f bytes of garbage an operation; the hot path must make none\n",
-                        each.benchmark(),
-                        each.bytesPerOp()));
-            }
-        }
-        return text.toString();
+                .column("x copy", "%.1f", MicroResult::timesTheFloor);
+        out.note("'on cpu' is well below 1 if other processes interfered; 'cpu ns/op' excludes that waiting time.");
+        out.note("'x copy' is the CPU time relative to copying the request and reply bytes.");
+        results.stream()
+                .filter(MicroResult::makesGarbage)
+                .forEach(each -> out.note("FAILED: " + each.benchmark()
+                        + Numbers.format(" allocates %.1f bytes per operation on the hot path", each.bytesPerOp())));
+        out.conditions(machine);
     }
 }

@@ -1,7 +1,7 @@
 package io.stowage.bench.network;
 
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.List;
 import java.util.Locale;
 
@@ -36,18 +36,14 @@ public record NetworkReport(int nodes, int chunks, List<Result> results, double 
     }
 
     @Override
-    public String text() {
-        return Table.of(results)
-                        .column(String.format(Locale.ROOT, "%,d nodes, %,d chunks", nodes, chunks), Result::description)
-                        .column("healthy ones isolated", Result::wronglyIsolated)
-                        .column("poor ones", Result::sick)
-                        .column("found", Result::found)
-                        .column("periods", each -> each.sick == 0 ? "-" : each.periods)
-                        .text()
-                + String.format(
-                        Locale.ROOT,
-                        "%n%na period takes %.2f ms of the engine, a tick without one %.2f ms",
-                        judgeMs,
-                        tickMs);
+    public void describe(final ReportText out) {
+        out.table(results)
+                .column(String.format(Locale.ROOT, "%,d nodes, %,d chunks", nodes, chunks), Result::description)
+                .column("healthy nodes isolated", Result::wronglyIsolated)
+                .column("degraded nodes", Result::sick)
+                .column("found", Result::found)
+                .column("periods", each -> each.sick == 0 ? "-" : each.periods);
+        out.value("tick that evaluates all nodes", "%.2f ms", judgeMs);
+        out.value("other ticks", "%.2f ms", tickMs);
     }
 }

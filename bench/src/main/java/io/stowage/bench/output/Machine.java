@@ -28,12 +28,6 @@ public record Machine(int processors, String processor, String system, String ja
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 
-    /** One line for people. */
-    public String describe() {
-        return processors + " x " + (processor.isEmpty() ? "unknown processor" : processor) + ", " + system + ", "
-                + java + ", load average " + loadAverage;
-    }
-
     private static String processorModel() {
         if (!Files.isReadable(CPU_INFO)) {
             return "";

@@ -5,7 +5,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Writes records as JSON. */
 public final class ReportJson {
-    private static final JsonMapper MAPPER =
+    static final JsonMapper MAPPER =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     private ReportJson() {}

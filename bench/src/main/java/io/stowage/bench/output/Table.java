@@ -22,13 +22,8 @@ public final class Table<T> {
         Object of(T row);
     }
 
-    private Table(final List<T> rows) {
+    Table(final List<T> rows) {
         this.rows = rows;
-    }
-
-    /** A table without columns. */
-    public static <T> Table<T> of(final List<T> rows) {
-        return new Table<>(rows);
     }
 
     /** Adds a column of words or plain numbers. */
@@ -54,7 +49,7 @@ public final class Table<T> {
     }
 
     /** The table as text. */
-    public String text() {
-        return AsciiTable.getTable(AsciiTable.NO_BORDERS, rows, columns);
+    String text() {
+        return rows.isEmpty() ? "" : AsciiTable.getTable(AsciiTable.NO_BORDERS, rows, columns);
     }
 }

@@ -65,10 +65,10 @@ public final class PlacementBenchmark {
 
     private PlacementReport run() {
         final Machine machine = Machine.now();
-        progress.println("asking for what is and is not feasible");
+        progress.println("checking that no feasible request is refused");
         final Feasibility feasibility = FeasibilityCheck.run(
                 PlacementOptions.FEASIBILITY_CHUNKS, options.feasibilityClusters(), options.seed());
-        progress.println("filling unequal sites, and losing their nodes");
+        progress.println("filling unequal sites, and failing each node");
         final List<UnequalSites> sites = unequalSites();
         final List<Filling> fillings = new ArrayList<>();
         for (final int chunks : options.fillChunks()) {
@@ -172,7 +172,7 @@ public final class PlacementBenchmark {
             for (final Peers.Peer peer : peers.all()) {
                 for (final int every : peer.considersCapacity() ? REFRESH_EVERY : REFRESH_EVERY.subList(0, 1)) {
                     attempt(
-                            "filling " + peer.peer() + chunks + ", seen every " + every + " decisions",
+                            "filling " + peer.peer() + chunks + ", usage refreshed every " + every + " decisions",
                             () -> peers.fill(peer, files, share, segments, every),
                             fillings);
                 }

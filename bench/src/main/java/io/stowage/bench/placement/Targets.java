@@ -1,6 +1,7 @@
 package io.stowage.bench.placement;
 
-import io.stowage.bench.placement.Target.Relation;
+import io.stowage.bench.output.Target;
+import io.stowage.bench.output.Target.Relation;
 import io.stowage.bench.placement.figure.Feasibility;
 import io.stowage.bench.placement.figure.Filling;
 import io.stowage.bench.placement.figure.Timing;

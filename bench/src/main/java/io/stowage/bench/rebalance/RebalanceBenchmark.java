@@ -16,7 +16,7 @@ public final class RebalanceBenchmark {
     public static RebalanceReport run(
             final boolean isQuick, final boolean isCostOnly, final long seed, final PrintStream progress) {
         // First, while the compiler has seen nothing but this cluster.
-        progress.println("the cost of a period");
+        progress.println("measuring the planning cost");
         final List<Cost> cost = Stream.of(PlanningCost.State.values())
                 .map(state -> PlanningCost.of(isQuick ? 200 : 10_000, state, isQuick ? 2 : 20))
                 .toList();
@@ -25,7 +25,7 @@ public final class RebalanceBenchmark {
             return new RebalanceReport(RebalanceReport.Targets.OURS, List.of(), List.of(), cost, hash);
         }
         final List<Balance> balance = new BalanceRuns(isQuick, seed).run(progress);
-        progress.println("ranges for the end");
+        progress.println("checking time estimates");
         final List<Ranges> ranges = List.of(
                 RangeRuns.run(true, false, isQuick, seed),
                 RangeRuns.run(true, true, isQuick, seed),

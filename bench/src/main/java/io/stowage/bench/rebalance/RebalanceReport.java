@@ -2,7 +2,7 @@ package io.stowage.bench.rebalance;
 
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,12 +93,7 @@ public record RebalanceReport(
      * @param wholeMs in one step, as below feature level 4.
      * @param sliceMs of the longest slice.
      */
-    public record HashCost(double wholeMs, int slices, double sliceMs) {
-        private String text() {
-            return "state hash: " + Numbers.format("%.2f", wholeMs) + " ms in one step; the longest of " + slices
-                    + " slices takes " + Numbers.format("%.2f", sliceMs) + " ms";
-        }
-    }
+    public record HashCost(double wholeMs, int slices, double sliceMs) {}
 
     private record Row(
             String title, BalanceOutcome outcome, @Nullable Long idleBytes) {}
@@ -111,12 +106,40 @@ public record RebalanceReport(
     }
 
     @Override
-    public String text() {
-        return (balance.isEmpty() ? "" : balanceText() + "\n\n" + rangesText() + "\n\n") + costText() + "\n\n"
-                + hash.text();
+    public void describe(final ReportText out) {
+        if (!balance.isEmpty()) {
+            describeBalance(out);
+        }
+        out.table(ranges)
+                .column("end within every estimate", Ranges::kind)
+                .column("runs", Ranges::runs)
+                .column("inside", "%.1f %%", each -> 100 * each.inside)
+                .column("target", "%.0f %%", each -> 100 * targets.inside)
+                .column("sooner", Ranges::sooner)
+                .column("later", Ranges::later)
+                .column("range / time left", each -> span(each.width))
+                .column("10 min or more left", each -> span(each.far))
+                .column("minutes per run", "%.0f", Ranges::minutes)
+                .column("less spread", Ranges::lessSpread)
+                .verdict("", each -> each.inside >= targets.inside && each.lessSpread == 0);
+        out.table(cost)
+                .column("ms per period", each -> each.chunks + " chunks x " + each.extentManagers + ", " + each.state)
+                .column("all", "%.2f", Cost::periodMs)
+                .column("target", "%.0f", each -> targets.periodMs)
+                .column("baseline", "%.2f", Cost::floorMs)
+                .column("plan", "%.2f", Cost::planMs)
+                .column("heartbeats", "%.2f", Cost::walksMs)
+                .column("first move", "%.2f", Cost::indexMs)
+                .column("longest slice", "%.2f", Cost::sliceMs)
+                .column("other ticks", "%.2f", Cost::tickMs)
+                .column("us per move", "%.1f", Cost::moveUs)
+                .column("garbage, B", Cost::garbageBytes)
+                .verdict("", each -> each.periodMs <= targets.periodMs && each.garbageBytes == 0);
+        out.value("state hash in one step", "%.2f ms", hash.wholeMs);
+        out.value("state hash, longest of " + hash.slices + " slices", "%.2f ms", hash.sliceMs);
     }
 
-    private String balanceText() {
+    private void describeBalance(final ReportText out) {
         final List<Row> rows = new ArrayList<>();
         rows.add(new Row(
                 "target",
@@ -126,7 +149,7 @@ public record RebalanceReport(
             rows.add(new Row(each.scenario, each.stowage, each.idleBytes));
             each.naive.forEach((rule, outcome) -> rows.add(new Row("- " + rule, outcome, null)));
         }
-        return Table.of(rows)
+        out.table(rows)
                 .column("balance", Row::title)
                 .column("moved / bound", "%.3f", each -> each.outcome.moved())
                 .column("max / mean", "%.3f", each -> each.outcome.fullest())
@@ -140,48 +163,14 @@ public record RebalanceReport(
                         "",
                         each -> each.idleBytes == null || each.equals(rows.getFirst())
                                 ? null
-                                : Numbers.verdict(targets.areMetBy(each.outcome) && each.idleBytes == 0))
-                .text();
+                                : Numbers.verdict(targets.areMetBy(each.outcome) && each.idleBytes == 0));
     }
 
     private static String gib(final long bytes) {
         return bytes == 0 ? "0" : Numbers.format("%.2f", (double) bytes / (1L << 30));
     }
 
-    private String rangesText() {
-        return Table.of(ranges)
-                .column("end inside every range shown", Ranges::kind)
-                .column("runs", Ranges::runs)
-                .column("inside", "%.1f %%", each -> 100 * each.inside)
-                .column("target", "%.0f %%", each -> 100 * targets.inside)
-                .column("sooner", Ranges::sooner)
-                .column("later", Ranges::later)
-                .column("range / time left", each -> span(each.width))
-                .column("10 min or more left", each -> span(each.far))
-                .column("minutes a run", "%.0f", Ranges::minutes)
-                .column("less spread", Ranges::lessSpread)
-                .verdict("", each -> each.inside >= targets.inside && each.lessSpread == 0)
-                .text();
-    }
-
     private static String span(final @Nullable Width width) {
         return width == null ? "-" : Numbers.format("%.2f to ", width.soonest) + Numbers.format("%.2f", width.latest);
-    }
-
-    private String costText() {
-        return Table.of(cost)
-                .column("ms a period", each -> each.chunks + " chunks x " + each.extentManagers + ", " + each.state)
-                .column("all", "%.2f", Cost::periodMs)
-                .column("target", "%.0f", each -> targets.periodMs)
-                .column("floor", "%.2f", Cost::floorMs)
-                .column("plan", "%.2f", Cost::planMs)
-                .column("walks", "%.2f", Cost::walksMs)
-                .column("first move", "%.2f", Cost::indexMs)
-                .column("longest slice", "%.2f", Cost::sliceMs)
-                .column("other ticks", "%.2f", Cost::tickMs)
-                .column("us a move", "%.1f", Cost::moveUs)
-                .column("garbage, B", Cost::garbageBytes)
-                .verdict("", each -> each.periodMs <= targets.periodMs && each.garbageBytes == 0)
-                .text();
     }
 }

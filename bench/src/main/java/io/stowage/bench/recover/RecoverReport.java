@@ -3,7 +3,7 @@ package io.stowage.bench.recover;
 import static io.stowage.bench.output.Numbers.format;
 
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -52,12 +52,12 @@ public record RecoverReport(int extentManagers, List<Result> results) implements
     }
 
     @Override
-    public String text() {
+    public void describe(final ReportText out) {
         final String ours = RecoverBenchmark.OURS;
         final List<Result> risky = results.stream()
                 .filter(each -> each.atRisk.getOrDefault(ours, 0.0) > 0)
                 .toList();
-        final String times = Table.of(results)
+        out.table(results)
                 .column("time / shortest possible", RecoverReport::title)
                 .column("copies", Result::copies)
                 .column("shortest", "%.1f", Result::bound)
@@ -67,16 +67,13 @@ public record RecoverReport(int extentManagers, List<Result> results) implements
                 .column("1,024 ems", each -> figure(each.manyManagers, 3))
                 .column("hdfs", each -> figure(each.time.get("hdfs"), 3))
                 .column("ozone", each -> figure(each.time.get("ozone"), 3))
-                .column("ceph", each -> figure(each.time.get("ceph"), 3))
-                .text();
-        final String risks = Table.of(risky)
+                .column("ceph", each -> figure(each.time.get("ceph"), 3));
+        out.table(risky)
                 .column("copy times until nothing is at risk", RecoverReport::title)
                 .column("stowage", each -> figure(each.atRisk.get(ours), 2))
                 .column("hdfs", each -> figure(each.atRisk.get("hdfs"), 2))
                 .column("ozone", each -> figure(each.atRisk.get("ozone"), 2))
-                .column("ceph", each -> figure(each.atRisk.get("ceph"), 2))
-                .text();
-        return times + "\n\n" + risks;
+                .column("ceph", each -> figure(each.atRisk.get("ceph"), 2));
     }
 
     private static String title(final Result result) {

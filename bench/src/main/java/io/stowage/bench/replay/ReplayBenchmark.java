@@ -97,7 +97,7 @@ public final class ReplayBenchmark {
             final JournalReplay.Result result = JournalReplay.run(directory, engine);
             final long elapsed = THREADS.getCurrentThreadCpuTime() - start;
             if (result.entries() != written.commands() || engine.stateHash() != written.stateHash()) {
-                throw new BenchException("the replay does not give the state that was written");
+                throw new BenchException("the replay does not reproduce the original state");
             }
             return elapsed;
         }

@@ -2,7 +2,7 @@ package io.stowage.bench.replay;
 
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.List;
 import java.util.Locale;
 
@@ -16,11 +16,6 @@ public record ReplayReport(List<Row> rows, int chunks, int rounds, Machine machi
     private static final double SHARE_TARGET = 0.3;
     private static final double RATE_TARGET = 3e6;
 
-    /** Keeps what is given. */
-    public ReplayReport {
-        rows = List.copyOf(rows);
-    }
-
     /**
      * One mix; rates are medians of the rounds.
      *
@@ -33,23 +28,19 @@ public record ReplayReport(List<Row> rows, int chunks, int rounds, Machine machi
     public record Row(Mix mix, long commands, double readPerSecond, double replayPerSecond, double share) {}
 
     @Override
-    public String text() {
-        return Table.of(rows)
-                        .column("journal of", each -> each.mix.name().toLowerCase(Locale.ROOT))
-                        .column("replay / reading", "%.2f", Row::share)
-                        .column("replay, M/s", "%.2f", each -> each.replayPerSecond / 1e6)
-                        .column("reading, M/s", "%.2f", each -> each.readPerSecond / 1e6)
-                        .column("commands", "%,d", Row::commands)
-                        .verdict("target", each -> each.share >= SHARE_TARGET && each.replayPerSecond >= RATE_TARGET)
-                        .text()
-                + String.format(
-                        Locale.ROOT,
-                        "%nTarget: at least %.0f %% of reading alone, and %.0f million commands a second on one core.%n"
-                                + "%,d chunks, %d rounds, time of the processor; %s%n",
-                        100 * SHARE_TARGET,
-                        RATE_TARGET / 1e6,
-                        chunks,
-                        rounds,
-                        machine.describe());
+    public void describe(final ReportText out) {
+        out.table(rows)
+                .column("journal of", each -> each.mix.name().toLowerCase(Locale.ROOT))
+                .column("replay, M/s", "%.2f", each -> each.replayPerSecond / 1e6)
+                .column("reading, M/s", "%.2f", each -> each.readPerSecond / 1e6)
+                .column("commands", "%,d", Row::commands);
+        for (final Row row : rows) {
+            final String mix = row.mix.name().toLowerCase(Locale.ROOT);
+            out.atLeast(mix + ": replay / reading", SHARE_TARGET, row.share, "");
+            out.atLeast(mix + ": commands per CPU second", RATE_TARGET, row.replayPerSecond, "");
+        }
+        out.value("chunks", "%,d", chunks);
+        out.value("rounds", "%d", rounds);
+        out.conditions(machine);
     }
 }

@@ -1,13 +1,9 @@
 package io.stowage.bench.space;
 
-import static io.stowage.bench.output.Numbers.format;
-import static io.stowage.bench.output.Numbers.verdict;
-
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Memory of an engine at work.
@@ -33,14 +29,9 @@ public record MemoryReport(
         SnapshotFigures snapshot,
         Machine machine)
         implements Report {
-    private static final long TARGET_BYTES = 256L << 20;
+    private static final double MIB = 1 << 20;
+    private static final double TARGET_MIB = 256;
     private static final double TARGET_START_MS = 1_000;
-
-    /** Keeps what is given. */
-    public MemoryReport {
-        tables = List.copyOf(tables);
-        heapBytes = List.copyOf(heapBytes);
-    }
 
     /**
      * A table.
@@ -50,47 +41,23 @@ public record MemoryReport(
     public record TableRow(String name, long rows, long capacity) {}
 
     @Override
-    public String text() {
-        return String.join(
-                "\n",
-                Table.of(tables)
-                        .column("table", TableRow::name)
-                        .column("rows", "%,d", TableRow::rows)
-                        .column("capacity", "%,d", TableRow::capacity)
-                        .text(),
-                "",
-                String.format(
-                        Locale.ROOT,
-                        "off-heap   %s of at most %s: %s",
-                        mebibytes(offHeapBytes),
-                        mebibytes(TARGET_BYTES),
-                        verdict(offHeapBytes <= TARGET_BYTES)),
-                String.format(
-                        Locale.ROOT,
-                        "heap       %s before and %s after %,d commands",
-                        mebibytes(heapBytes.getFirst()),
-                        mebibytes(heapBytes.getLast()),
-                        commands),
-                format("garbage    %,d bytes of the engine's thread over these commands", garbageBytes),
-                format("resident   %s, the JVM and the benchmark included", mebibytes(residentBytes)),
-                String.format(
-                        Locale.ROOT,
-                        "snapshot   %s, published in %,.0f ms",
-                        mebibytes(snapshot.bytes()),
-                        snapshot.publishMs()),
-                String.format(
-                        Locale.ROOT,
-                        "start      %.1f x reading its bytes (%,.0f ms): %,.0f ms of less than %,.0f ms: %s",
-                        snapshot.startMs() / snapshot.readMs(),
-                        snapshot.readMs(),
-                        snapshot.startMs(),
-                        TARGET_START_MS,
-                        verdict(snapshot.startMs() < TARGET_START_MS)),
-                "",
-                String.format(Locale.ROOT, "%,d chunks x %d extent managers; %s%n", chunks, ems, machine.describe()));
-    }
-
-    private static String mebibytes(final long bytes) {
-        return format("%,.1f MiB", bytes / (double) (1 << 20));
+    public void describe(final ReportText out) {
+        out.table(tables)
+                .column("table", TableRow::name)
+                .column("rows", "%,d", TableRow::rows)
+                .column("capacity", "%,d", TableRow::capacity);
+        out.value("chunks", "%,d", chunks);
+        out.value("extent managers", "%,d", ems);
+        out.value("commands", "%,d", commands);
+        out.value("heap before", "%,.1f MiB", heapBytes.getFirst() / MIB);
+        out.value("heap after", "%,.1f MiB", heapBytes.getLast() / MIB);
+        out.value("garbage of the engine thread", "%,d B", garbageBytes);
+        out.value("resident memory, with the JVM and the benchmark", "%,.1f MiB", residentBytes / MIB);
+        out.value("snapshot size", "%,.1f MiB", snapshot.bytes() / MIB);
+        out.value("writing the snapshot", "%,.0f ms", snapshot.publishMs());
+        out.value("baseline: reading its bytes", "%,.0f ms", snapshot.readMs());
+        out.atMost("off-heap memory", TARGET_MIB, offHeapBytes / MIB, "MiB");
+        out.atMost("start from the snapshot", TARGET_START_MS, snapshot.startMs(), "ms");
+        out.conditions(machine);
     }
 }

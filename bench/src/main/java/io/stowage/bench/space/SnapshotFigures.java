@@ -26,7 +26,8 @@ public record SnapshotFigures(long bytes, double publishMs, double readMs, doubl
         try (RunDirectory home = new RunDirectory(null)) {
             return measure(engine, limits, new SnapshotStore(home.path()));
         } catch (final IOException e) {
-            throw new BenchException("no snapshot can be measured (" + e.getMessage() + "); give /tmp space", e);
+            throw new BenchException(
+                    "cannot write a snapshot (" + e.getMessage() + "); free up space in the temporary directory", e);
         }
     }
 
@@ -47,7 +48,7 @@ public record SnapshotFigures(long bytes, double publishMs, double readMs, doubl
             try (Engine loaded = store.restore(limits).engine()) {
                 started[turn] = millisSince(beganNs);
                 if (loaded.stateHash() != engine.stateHash()) {
-                    throw new BenchException("the snapshot does not give the state that was written");
+                    throw new BenchException("the snapshot does not reproduce the original state");
                 }
             }
         }

@@ -137,7 +137,7 @@ final class SpaceFixture implements AutoCloseable {
         request.item(spaceClass).extents(1).prefer(chunk).replicas((short) 1).purpose(Purpose.NEW);
         submit(request.encodedLength());
         if (local.allocated().items().next().chunks().next().chunk() != chunk) {
-            throw new IllegalStateException("chunk " + chunk + " was preferred and not taken");
+            throw new IllegalStateException("chunk " + chunk + " was preferred but not chosen");
         }
     }
 
@@ -158,7 +158,7 @@ final class SpaceFixture implements AutoCloseable {
         request.item(THICK, other).prefer(chunkId(pair)).replicas((short) 3).redundancyLeft((short) 1);
         submit(request.encodedLength());
         if (local.repositioned().items().next().destination() != chunkId(pair)) {
-            throw new IllegalStateException("chunk " + chunkId(pair) + " was preferred and not taken");
+            throw new IllegalStateException("chunk " + chunkId(pair) + " was preferred but not chosen");
         }
     }
 

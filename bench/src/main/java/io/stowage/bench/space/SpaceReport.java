@@ -4,11 +4,10 @@ import io.stowage.bench.micro.MicroOptions;
 import io.stowage.bench.micro.MicroResult;
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.output.Table;
+import io.stowage.bench.output.ReportText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 
 /**
@@ -23,13 +22,6 @@ public record SpaceReport(
         implements Report {
     /** The ratio that is aimed at where the same chunks are touched. */
     static final double TARGET = 1.3;
-
-    /** Keeps what is given. */
-    public SpaceReport {
-        results = List.copyOf(results);
-        ratios = List.copyOf(ratios);
-        sizes = List.copyOf(sizes);
-    }
 
     /**
      * What a large cluster costs over a small one.
@@ -80,13 +72,13 @@ public record SpaceReport(
     }
 
     @Override
-    public String text() {
+    public void describe(final ReportText out) {
         final TableSizes small = sizes.getFirst();
         final TableSizes large = sizes.getLast();
-        final String table = Table.of(ratios)
+        out.table(ratios)
                 .column(
                         "operation",
-                        each -> each.operation.equals(SpaceBenchmarks.REPORT) ? "report, a row" : each.operation)
+                        each -> each.operation.equals(SpaceBenchmarks.REPORT) ? "report, per row" : each.operation)
                 .column("touched", each -> each.touch == Touch.SAME ? "the same " + Touch.SAME_CHUNKS : "all")
                 .column("cpu ns at " + small.chunks(), "%.1f", each -> each.small.cpuNs())
                 .column("at " + large.chunks(), "%.1f", each -> each.large.cpuNs())
@@ -94,21 +86,9 @@ public record SpaceReport(
                 .column("best ns at " + small.chunks(), "%.1f", each -> each.small.bestCpuNs())
                 .column("at " + large.chunks(), "%.1f", each -> each.large.bestCpuNs())
                 .column("ratio", "%.2f", Ratio::bestRatio)
-                .column("B/op", "%.3f", each -> each.large.bytesPerOp())
-                .text();
-        return table
-                + "\n\nTarget: a ratio of " + TARGET + " where the same " + Touch.SAME_CHUNKS
-                + " chunks are touched. Where all are, the large cluster's tables are in no cache:\n"
-                + describe(small) + ", " + describe(large) + ".\n" + machine.describe() + '\n';
-    }
-
-    private static String describe(final TableSizes size) {
-        return String.format(
-                Locale.ROOT,
-                "%,d chunks x %d extent managers have %,d rows, all tables together %,d MiB",
-                size.chunks(),
-                SpaceFixture.EMS,
-                size.spaceRows(),
-                size.offHeapBytes() >> 20);
+                .column("B/op", "%.3f", each -> each.large.bytesPerOp());
+        out.note("The target is a ratio of " + TARGET + " when the same chunks are touched.");
+        out.note("When all are touched, the large cluster's tables exceed the CPU caches.");
+        out.conditions(small, large, machine);
     }
 }

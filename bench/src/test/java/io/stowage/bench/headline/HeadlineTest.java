@@ -56,7 +56,8 @@ class HeadlineTest {
 
         assertThat(text)
                 .containsPattern("8 clients +400 +10 +100 +-")
-                .contains("hdfs-namenode: 40.0 (target 50: missed)", "ozone-scm: 4.0 (target 3: met)");
+                .containsPattern("hdfs-namenode +>= +50 +40 +missed")
+                .containsPattern("ozone-scm +>= +3 +4 +met");
     }
 
     private static DurableReport.Figures figures(

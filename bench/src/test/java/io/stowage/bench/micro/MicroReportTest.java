@@ -17,7 +17,7 @@ class MicroReportTest {
         assertThat(clean.makesGarbage()).isFalse();
         assertThat(dirty.makesGarbage()).isTrue();
         assertThat(report.text())
-                .endsWith("FAILED: A.dirty makes 24.0 bytes of garbage an operation; the hot path must make none\n")
+                .contains("FAILED: A.dirty allocates 24.0 bytes per operation on the hot path")
                 .doesNotContain("FAILED: A.clean");
     }
 

@@ -29,7 +29,7 @@ class ReserveRigTest {
 
             assertThatThrownBy(() -> rig.free(2))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessage("nothing is granted that could be given back");
+                    .hasMessage("there is no reservation to free");
         }
     }
 }

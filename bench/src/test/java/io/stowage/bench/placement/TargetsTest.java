@@ -3,6 +3,7 @@ package io.stowage.bench.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Target;
 import io.stowage.bench.placement.figure.Feasibility;
 import io.stowage.bench.placement.figure.Filling;
 import io.stowage.bench.placement.figure.Timing;
@@ -93,7 +94,10 @@ class TargetsTest {
         assertThat(text).containsPattern("peer-blind +10,000 +0 .* 25\\.0 ");
         assertThat(text).containsPattern("fastest peer that considers capacity / ours +>= +50 +75 +met");
         assertThat(text).contains("note: CRUSH is left out");
-        assertThat(text).contains("10 clusters of any fill got 5,000 requests of any shape and refused 300 of them.");
+        assertThat(text)
+                .containsPattern("random clusters +10 ")
+                .containsPattern("requests +5,000 ")
+                .containsPattern("refusals +300 ");
     }
 
     private static PlacementReport report(

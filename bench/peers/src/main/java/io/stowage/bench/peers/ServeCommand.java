@@ -41,7 +41,7 @@ final class ServeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         // A service formats what it is given.
         if (Files.exists(directory)) {
-            throw new PeerException(directory + " exists; name a new folder");
+            throw new PeerException(directory + " exists; choose a new directory");
         }
         final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try (Service service = open()) {

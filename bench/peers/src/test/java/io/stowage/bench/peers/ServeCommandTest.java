@@ -66,6 +66,6 @@ final class ServeCommandTest {
 
         assertThat(PeerMain.run(both, both, "serve", "--peer=hdfs-namenode", "--cluster=none", "--directory=" + folder))
                 .isOne();
-        assertThat(said.toString()).contains("exists; name a new folder");
+        assertThat(said.toString()).contains("exists; choose a new directory");
     }
 }

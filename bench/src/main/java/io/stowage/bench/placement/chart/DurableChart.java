@@ -23,11 +23,11 @@ public final class DurableChart {
         final XYChart chart = BarChart.of(
                 String.format(
                         Locale.ROOT,
-                        "Extents placed and durable a second, 3 replicas, %,d chunks",
+                        "Durable placements per second, 3 replicas, %,d chunks",
                         report.setup().chunks()),
                 String.format(
                         Locale.ROOT,
-                        "extents a second, by clients x extents a request; the disk takes %,.0f fdatasyncs a second",
+                        "extents/s, by clients x extents per request; disk baseline: %,.0f fdatasyncs/s",
                         report.floorSyncsPerSecond()),
                 "%,.0f",
                 bars);

@@ -23,7 +23,7 @@ public record ClusterFiles(Cluster cluster, Path table, Path crushMap, Path dire
         try {
             Files.createDirectories(directory);
         } catch (final IOException e) {
-            throw new BenchException("the folder " + directory + " cannot be made: " + e.getMessage(), e);
+            throw new BenchException("the directory " + directory + " cannot be created: " + e.getMessage(), e);
         }
         ClusterFile.write(cluster, table);
         CrushMap.write(cluster, crushMap);

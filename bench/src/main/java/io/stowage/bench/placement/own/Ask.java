@@ -32,7 +32,7 @@ public record Ask(String name, int replicas, int data, int parity, long segmentB
             case BATCHED -> replicas(name, REPLICAS, EXTENT_BYTES, BATCH);
             case SINGLE -> replicas(name, REPLICAS, EXTENT_BYTES, 1);
             case CODED -> coded(name, DATA, PARITY, EXTENT_BYTES / DATA, BATCH);
-            default -> throw new IllegalArgumentException("there is no policy of ours with the name " + name);
+            default -> throw new IllegalArgumentException("unknown Stowage policy: " + name);
         };
     }
 

@@ -84,7 +84,7 @@ public record JavaProgram(String classPath, List<String> options, List<String> m
         try {
             return MAPPER.readValue(printed, type);
         } catch (final JacksonException e) {
-            throw new BenchException("the program printed something else than figures: " + printed, e);
+            throw new BenchException("the program did not print valid JSON results: " + printed, e);
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.stowage.bench.placement;
+package io.stowage.bench.output;
 
 import org.jspecify.annotations.Nullable;
 
