@@ -232,6 +232,29 @@
             <groupId>net.openhft</groupId>
             <artifactId>chronicle-analytics</artifactId>
           </exclusion>
+          <!-- For Chronicle's command-line tools, and its generated method readers and writers. -->
+          <exclusion>
+            <groupId>commons-cli</groupId>
+            <artifactId>commons-cli</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>net.openhft</groupId>
+            <artifactId>compiler</artifactId>
+          </exclusion>
+          <!-- For Chronicle's event loops and disk monitor, which the journal does not start. -->
+          <exclusion>
+            <groupId>net.openhft</groupId>
+            <artifactId>affinity</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>net.java.dev.jna</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <!-- For Chronicle's msync, which does nothing without it. The journal forces its files itself. -->
+          <exclusion>
+            <groupId>com.github.jnr</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
         </exclusions>
       </dependency>
       <dependency>

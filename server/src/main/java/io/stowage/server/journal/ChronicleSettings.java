@@ -1,19 +1,16 @@
 package io.stowage.server.journal;
 
-/**
- * What Chronicle reads from system properties, when its classes are loaded, and has no other way to be told. What the user has
- * set stays.
- */
+/** Sets the system properties that Chronicle reads when its classes are loaded. It has no API for these settings. */
 final class ChronicleSettings {
     private ChronicleSettings() {}
 
-    /** Sets what is not set. To be called before any class of Chronicle is touched. */
+    /** Must be called before any Chronicle class is loaded. Keeps the user's values, except for the disk monitor. */
     static void apply() {
         // Reports to a third party, and a banner.
         setUnlessSet("chronicle.analytics.disable", "true");
         setUnlessSet("chronicle.announcer.disable", "true");
-        // A thread of its own that logs about free space: the appender watches it.
-        setUnlessSet("chronicle.disk.monitor.disable", "true");
+        // The appender checks free space, and the monitor's thread needs a library that the build excludes.
+        System.setProperty("chronicle.disk.monitor.disable", "true");
         // Its msync(MS_ASYNC) does nothing on Linux but load a native library: the appender forces.
         setUnlessSet("mappedFile.defaultSyncMode", "NONE");
     }
