@@ -233,10 +233,6 @@ public final class ChunkMeasurement {
         fence = NO_FENCE;
     }
 
-    int tierCount() {
-        return (offered[0] ? 1 : 0) + (offered[1] ? 1 : 0);
-    }
-
     boolean offers(final Tier tier) {
         return offered[tier.value()];
     }

@@ -1,7 +1,6 @@
 package io.stowage.client.keeper;
 
 import io.stowage.codecs.DrainMode;
-import java.util.Set;
 import java.util.TreeSet;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -92,10 +91,6 @@ final class SinkCandidates {
     boolean isDue(final long extent, final DrainMode mode, final long nowNs) {
         final Candidate candidate = candidates.get(extent);
         return candidate != null && dueFrom(candidate, nowNs).value() <= mode.value();
-    }
-
-    Set<Integer> pools() {
-        return pools.keySet();
     }
 
     /** One step of the pass over a pool: an extent that is due, {@link #SKIPPED}, or null at the end, after which the next pass begins. */

@@ -168,11 +168,6 @@ final class PolicyCluster implements AutoCloseable {
         }
     }
 
-    /** When the node or zone of an extent's policy last changed. */
-    long relocatedAtNs(final long id) {
-        return relocations.getOrDefault(id, Long.MIN_VALUE);
-    }
-
     /** Accesses extents every second. */
     void use(final Collection<Long> ids, final long ms) {
         for (long left = ms; left > 0; left -= 1_000) {

@@ -67,10 +67,6 @@ public final class SentFrames implements FrameSink {
         return frame != null && frame.templateId() == templateId;
     }
 
-    public int size() {
-        return frames.size();
-    }
-
     /** The oldest frame, which must be of the given message. */
     public Frame take(final int templateId) {
         final Frame frame = frames.poll();

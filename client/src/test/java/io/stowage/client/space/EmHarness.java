@@ -3,7 +3,6 @@ package io.stowage.client.space;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
-import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.EmHeartbeatDecoder;
 import io.stowage.codecs.EndRepositionsDecoder;
@@ -193,10 +192,6 @@ final class EmHarness {
 
     void accept(final Report report) {
         deliver(server.report(report.endCorrelationId(), report.version(), ResultCode.OK, Reason.NONE, 0));
-    }
-
-    static CommandHeaderDecoder headerOf(final SentFrames.Frame frame) {
-        return frame.command();
     }
 
     private static void check(final boolean condition, final String what) {

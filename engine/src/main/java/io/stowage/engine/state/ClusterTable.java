@@ -373,17 +373,6 @@ public final class ClusterTable extends RowTable {
         return own * other ^ Math.unsignedMultiplyHigh(own, other);
     }
 
-    /**
-     * Draws a number below a bound: the high half of a product (Lemire, "Fast random integer generation in an interval",
-     * 2019, without the rejection, whose bias of 2<sup>-32</sup> does not matter here).
-     *
-     * @param bound at least 1.
-     * @return from 0 to bound - 1.
-     */
-    public int drawBelow(final int bound) {
-        return (int) (((draw() >>> 32) * bound) >>> 32);
-    }
-
     /** Takes the next chunk id: id, never given before. */
     public int nextChunkId() {
         return next(NEXT_CHUNK_ID);

@@ -103,11 +103,6 @@ public enum Setting {
         this.since = since;
     }
 
-    /** All settings in the order of their codes. */
-    public static int settingCount() {
-        return BY_CODE.length;
-    }
-
     /** Finds a setting: the setting, or null where there is none. */
     public static @org.jspecify.annotations.Nullable Setting ofCode(final int code) {
         return code > 0 && code <= BY_CODE.length ? BY_CODE[code - 1] : null;

@@ -35,12 +35,6 @@ public final class Term {
     /** Segments, thick or thin, that extent managers hold in stock for future extents, nominal bytes. From feature level 4 on. */
     public static final int PREFETCHED = 9;
 
-    /** The terms of reservations come first. */
-    public static final int PENDING_COUNT = THIN_PENDING + 1;
-
-    /** How many there are. */
-    public static final int COUNT = 10;
-
     /** A bit for each term that counts towards the oversubscription. */
     private static final int NOMINAL_BITS = 1 << THICK
             | 1 << THICK_PENDING

@@ -3,7 +3,6 @@ package io.stowage.engine.placement;
 /** The raw codes of settings, as {@link PlacementWire#set} takes them. */
 final class TwinSettings {
     static final int EXTENT_BYTES = 1;
-    static final int THIN_BLOCK_BYTES = 2;
     static final int HEADROOM_NEW_PPM = 3;
     static final int HEADROOM_PROTECT_PPM = 4;
     static final int THIN_WATERMARK_PPM = 5;

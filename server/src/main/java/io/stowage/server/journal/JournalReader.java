@@ -97,11 +97,6 @@ public final class JournalReader implements AutoCloseable {
         return position;
     }
 
-    /** Time of the last batch that was delivered: in ms since 1970; 0 before the first one. */
-    public long timestampMs() {
-        return timestampMs;
-    }
-
     /**
      * Looks at everything behind the end, once {@link #poll} has answered 0.
      *

@@ -21,11 +21,6 @@ public final class ResourceStack {
         return resource;
     }
 
-    /** Whether nothing is open: true before the first is kept, and once all are closed. */
-    public boolean isEmpty() {
-        return resources.isEmpty();
-    }
-
     /**
      * Closes everything, newest first, whatever fails on the way.
      *

@@ -81,10 +81,6 @@ final class CrashImage {
         return records.stream().filter(r -> r.position() <= end).toList();
     }
 
-    int batches() {
-        return batchEnds.size();
-    }
-
     /** Offsets of the batches' Chronicle words in a cycle file, and at last the offset after what follows them. */
     static List<Integer> excerptOffsets(final Path directory, final int cycleIndex) {
         final List<Integer> offsets = new ArrayList<>();

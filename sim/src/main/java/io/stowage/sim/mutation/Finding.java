@@ -13,8 +13,6 @@ import java.util.regex.Pattern;
  * @param violation as it was reported.
  */
 public record Finding(int seeds, String check, int step, String violation) {
-    /** The check that holds the engine's terms against those of the naive model. */
-    static final String TWIN = "twin";
 
     private static final Pattern REPORTED = Pattern.compile("(?:step (\\d+): )?([^:]+): .*", Pattern.DOTALL);
 

@@ -67,10 +67,6 @@ final class RebuildingEm implements ExtentListener, AutoCloseable {
                 .listener(this));
     }
 
-    boolean isReady() {
-        return client.isReady();
-    }
-
     /** Allocates until it has so many extents; true once it has them. */
     boolean fill(final int count) {
         wanted = count;

@@ -60,10 +60,6 @@ public final class FaultCounts {
         return strikes;
     }
 
-    int strikesInSnapshot() {
-        return strikesInSnapshot;
-    }
-
     public long acknowledged() {
         return acknowledged;
     }

@@ -69,8 +69,6 @@ public final class ChunkAgent implements AutoCloseable {
     private ChunkSite site;
     private @Nullable FileSystemReport fileSystem;
     private Health health = Health.INITIALIZING;
-    private Isolation isolation = Isolation.NONE;
-    private AdminState adminState = AdminState.IN_USE;
     private String trouble = "";
     private long ackCount;
     private boolean mayPass;
@@ -252,14 +250,6 @@ public final class ChunkAgent implements AutoCloseable {
         return health;
     }
 
-    Isolation isolation() {
-        return isolation;
-    }
-
-    AdminState adminState() {
-        return adminState;
-    }
-
     public boolean isStopped() {
         return client != null && client.state() == ChunkState.STOPPED;
     }
@@ -388,8 +378,6 @@ public final class ChunkAgent implements AutoCloseable {
                 LOGGER.info("chunk {} is {}", chunk(), seen);
             }
             health = seen;
-            adminState = wanted;
-            isolation = isolatedAs;
         }
 
         @Override

@@ -33,10 +33,6 @@ public final class EmOptions {
     /** As whom a request is sent. */
     record Sender(int em, long incarnation, long version) {}
 
-    int em() {
-        return em;
-    }
-
     /** Finds the extent manager, or makes it known. One that is known keeps its incarnation: nobody is fenced off. */
     Sender connect(final BlockingOperator operator) {
         final Optional<EmRow> known = find(operator);

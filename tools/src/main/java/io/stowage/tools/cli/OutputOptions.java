@@ -34,11 +34,6 @@ public final class OutputOptions {
     /** Made by picocli. */
     public OutputOptions() {}
 
-    /** Whether a program reads it: true with {@code --json}. */
-    public boolean isJson() {
-        return json;
-    }
-
     /** Shows it again and again on a screen, unless another time was told. */
     public void live(final double seconds) {
         if (watchSeconds == 0 && !json && Invocation.of(spec).terminal().isScreen()) {
