@@ -25,10 +25,6 @@ final class CallFailures {
     private static final long HUNG_NS = TimeUnit.MINUTES.toNanos(5);
     private static final int MAX_SERIES = 1_024;
 
-    /** These may never be repeated for one extent, and yet fail for all. */
-    private static final Set<ApplicationCall> COUNTED_TOGETHER =
-            Set.of(ApplicationCall.SAVE, ApplicationCall.REMOVE, ApplicationCall.CONVERT);
-
     /** @param subject the id of an extent or chunk. */
     record Call(ApplicationCall kind, long subject) {
         static final Call NONE = new Call(ApplicationCall.NONE, 0);
@@ -76,18 +72,20 @@ final class CallFailures {
         if (series.size() < MAX_SERIES || series.containsKey(one.last)) {
             series.merge(one.last, one, Series::then);
         }
-        if (COUNTED_TOGETHER.contains(kind)) {
-            series.merge(kind, one, Series::then);
-        }
+        // A call may never be repeated for one extent or chunk, and yet fail for all.
+        series.merge(kind, one, Series::then);
     }
 
     /**
      * The call that has hung or failed longest, or {@link Call#NONE}.
      *
-     * @param isCovered whether another finding covers the failures of a call; they are forgotten.
+     * @param isCovered whether another finding covers the failures of a call; they are forgotten. Those of a whole kind are only
+     *     left out, because the other finding may end while the calls still fail.
      */
     Call worst(final Predicate<Call> isCovered) {
-        series.values().removeIf(each -> isCovered.test(each.last) || hasExpired(each));
+        series.entrySet()
+                .removeIf(each ->
+                        (each.getKey() instanceof Call call && isCovered.test(call)) || hasExpired(each.getValue()));
         return Stream.concat(
                         pending.stream()
                                 .limit(1)
@@ -96,7 +94,8 @@ final class CallFailures {
                         series.values().stream()
                                 .filter(each ->
                                         each.count >= MIN_FAILURES && each.lastNs - each.firstNs >= MIN_FAILING_NS)
-                                .map(Series::last))
+                                .map(Series::last)
+                                .filter(isCovered.negate()))
                 .findFirst()
                 .orElse(Call.NONE);
     }

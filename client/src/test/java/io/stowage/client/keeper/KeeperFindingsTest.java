@@ -16,11 +16,15 @@ import io.stowage.codecs.TroubleKind;
 import io.stowage.sim.store.MemoryDisks;
 import io.stowage.sim.store.MemoryTable;
 import io.stowage.sim.store.Store;
+import java.io.IOException;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Whatever keeps failing is reported to the server, until it works again. */
 class KeeperFindingsTest {
@@ -69,6 +73,36 @@ class KeeperFindingsTest {
         assertReported(store, TroubleKind.CALLS_FAILING, ApplicationCall.COPY.value(), 4);
         cluster.disks.of(4).refusesWrites = false;
         awaitNoFinding();
+    }
+
+    @Test
+    void shouldKeepReportingSinksAfterTheFailingExtentIsDeleted() throws IOException {
+        cluster.addNodes(3, 200, 50);
+        final List<Long> ids = cluster.fill(2, ExtentPolicy.of(FAST));
+        cluster.disks.of(1).refusesWrites = true;
+        cluster.setPolicy(ids.subList(0, 1), ExtentPolicy.of(CODED));
+        store.pass(60_000);
+        store.delete(ids.getFirst());
+        cluster.setPolicy(ids, ExtentPolicy.of(CODED));
+
+        for (int second = 0; second < 20; second++) {
+            store.pass(1_000);
+            assertThat(store.queries().troubles()).isNotEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COPY", "POLICY", "LOOKUP", "DELETE"})
+    void shouldReportACallThatFailsForEverySubjectInTurn(final ApplicationCall call) {
+        final CallFailures failures = new CallFailures();
+        for (int chunk = 1; chunk <= 5; chunk++) {
+            failures.advance(TimeUnit.SECONDS.toNanos(5L * chunk));
+            failures.onFailure(call, chunk);
+        }
+
+        assertThat(failures.worst(_ -> false).kind()).isEqualTo(call);
+        failures.onSuccess(call, 6);
+        assertThat(failures.worst(_ -> false)).isEqualTo(CallFailures.Call.NONE);
     }
 
     @Test
