@@ -48,10 +48,10 @@ final class Muted {
         if (law != Law.S3) {
             edits.add(edit(SIMULATION + "Truth", "checkHealed", Edit.returns(0)));
         }
-        if (law == Law.S14) {
+        if (law.isOfSafety() && law != Law.S13) {
             edits.add(edit(SIMULATION + "SurvivalLaw", "check", Edit.returns(0)));
         }
-        if (law == Law.S13) {
+        if (law.isOfSafety() && law != Law.S14) {
             edits.add(edit(SIMULATION + "StopLaw", "onResult", Edit.returns(0)));
             edits.add(edit(SIMULATION + "StopLaw", "check", Edit.returns(0)));
         }

@@ -67,6 +67,7 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
 
     private @Nullable Call alwaysFailing;
     private int failures;
+    private int copyDelayMs;
     private long firstFailureNs;
 
     ApplicationCalls(final World world, final ExtentApplication application, final SimulatedKeeper keeper) {
@@ -78,6 +79,10 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
     /** Not before the keeper has started: an exception from its constructor ends the process. */
     void enableFaults() {
         isFaulty = true;
+    }
+
+    void delayCopies(final int ms) {
+        copyDelayMs = ms;
     }
 
     /** Makes one call throw every time; null for none. */
@@ -147,8 +152,9 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
 
     @Override
     public CompletableFuture<Long> copy(final Copy copy) {
-        final CompletableFuture<Long> result =
-                start(Call.COPY, () -> keeper.disks().copy(copy));
+        final CompletableFuture<Long> result = start(
+                Call.COPY,
+                () -> keeper.delay(copyDelayMs).thenCompose(_ -> keeper.disks().copy(copy)));
         copies.put(copy.extent().id(), copy);
         return result.whenComplete((_, _) -> copies.remove(copy.extent().id()));
     }

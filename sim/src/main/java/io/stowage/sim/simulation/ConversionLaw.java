@@ -9,6 +9,7 @@ import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.Segment;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Tier;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.sim.simulation.ExtentApplication.Change;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -138,7 +139,15 @@ final class ConversionLaw {
         return extent.kind().tier() == Tier.CAPACITY ? policy.capacity() : policy.performance();
     }
 
-    /** An extent that differs from its policy although all chunks have space for the conversion; null if there is none. */
+    /** Even with free space, critical hosts may force a layout that would lower the spread. */
+    private boolean reportsObstacle(final ExtentApplication em, final ExtentPolicy policy) {
+        return policy.isPinned()
+                ? em.keeper.policyStatus().refusedPins() > 0
+                : fleet.queries.troubles().stream()
+                        .anyMatch(row -> row.subject() == em.id && row.kind() == TroubleKind.POLICY_NOT_APPLIED);
+    }
+
+    /** An extent that differs from its policy without a finding, although all chunks have space for the conversion; null if there is none. */
     @Nullable
     String unconverted(final List<SpaceRow> space, final FleetOracle oracle) {
         for (final ExtentApplication em : ems) {
@@ -148,7 +157,7 @@ final class ConversionLaw {
                 final ExtentKind target = extent.isPinned() != policy.isPinned() && policy.performance() != null
                         ? policy.performance()
                         : here == null ? policy.capacity() : null;
-                if (target != null && extent.stale() == 0) {
+                if (target != null && extent.stale() == 0 && !reportsObstacle(em, policy)) {
                     final FreeChunks free = FreeChunks.of(target, space, oracle);
                     if (free.nodes() >= target.segments()
                             && free.chunks().size()

@@ -6,13 +6,20 @@ import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ExtentState;
+import io.stowage.client.space.ReserveRequest;
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.Tier;
 import io.stowage.sim.simulation.ApplicationCalls.Call;
 import io.stowage.sim.simulation.ApplicationCalls.InjectedException;
 import io.stowage.sim.simulation.ExtentRecord.Part;
 import io.stowage.sim.store.SimulatedKeeper;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -236,7 +243,26 @@ final class ExtentApplication {
                             : 0);
         } else if (!requests.isEmpty() && world.strikes("allocation cancelled", 10)) {
             requests.getFirst().result.cancel(false);
+        } else if (any != null && world.strikes("conversion requested regardless of limits", 8)) {
+            requestConversion(any);
         }
+    }
+
+    /** A keeper stops before the server's limits, but other clients need not. The keeper releases a grant that it has not asked for. */
+    private void requestConversion(final ExtentRecord extent) {
+        final boolean pins = extent.kind().tier() == Tier.PERFORMANCE;
+        final ReserveRequest request = new ReserveRequest()
+                .item(
+                        SpaceClass.of(Tier.PERFORMANCE, Provision.THICK, pins ? Priority.PRIORITIZED : Priority.NORMAL),
+                        pins ? Purpose.RECLASSIFY : Purpose.ELEVATE,
+                        1)
+                .pool(extent.kind().pool())
+                .segmentBytes(world.between(1, 6) * ExtentRecord.SEGMENT_BYTES)
+                .replicas(extent.kind().segments());
+        if (pins) {
+            Arrays.stream(extent.chunks()).forEach(request::existing);
+        }
+        keeper.protocol().reserve(request, world.nowNs());
     }
 
     private void allocate() {
@@ -264,7 +290,7 @@ final class ExtentApplication {
         }
     }
 
-    private void delete(final long extent) {
+    void delete(final long extent) {
         try {
             keeper.delete(extent);
         } catch (final IOException | InjectedException _) {

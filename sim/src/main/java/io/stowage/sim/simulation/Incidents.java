@@ -1,10 +1,12 @@
 package io.stowage.sim.simulation;
 
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.codecs.StopMode;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.sim.simulation.ApplicationCalls.Call;
 import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -25,27 +27,33 @@ final class Incidents {
     private final SafetyFleet fleet;
     private final List<ExtentApplication> ems;
     private final SafetySimulation simulation;
+    private final StopOperator operator;
 
     Incidents(
             final World world,
             final SafetyFleet fleet,
             final List<ExtentApplication> ems,
-            final SafetySimulation simulation) {
+            final SafetySimulation simulation,
+            final StopOperator operator) {
+        this.operator = operator;
         this.world = world;
         this.fleet = fleet;
         this.ems = ems;
         this.simulation = simulation;
     }
 
-    void runAny() {
+    /** Consecutive seeds take the incidents in turn. */
+    void runFor(final long seed) {
         final ChunkFacts chunk = fleet.oracle().chunk(fleet.anyChunk());
-        switch (world.below(7)) {
+        switch (Math.floorMod(seed, 9)) {
             case 0 -> run("node died", () -> killNode(chunk));
             case 1 -> run("PERFORMANCE tier drained", () -> drainTier(chunk.pool()));
             case 2 -> run("application call kept failing", this::failCall);
             case 3 -> run("rack in maintenance", () -> maintainRack(chunk));
             case 4 -> run("disk failing", () -> failDisk(chunk.id()));
             case 5 -> run("disk shrunk", () -> shrinkDisk(chunk.id()));
+            case 6 -> run("segment wiped during a stop check", () -> stopSpareNodes(StopMode.CHECK));
+            case 7 -> run("segment moved during a hold", () -> stopSpareNodes(StopMode.HOLD));
             default -> run("server paused", this::pauseServer);
         }
     }
@@ -128,6 +136,48 @@ final class Incidents {
         simulation.pass(StockLaw.RECHECK_MS, false);
         ems.forEach(ExtentApplication::allocateBurst);
         simulation.pass(1_000, false);
+    }
+
+    /** An operator asks for all nodes that an extent can spare, while another of its segments is wiped or moved. It is the only extent, so the answer is yes. */
+    private void stopSpareNodes(final StopMode mode) {
+        final ExtentApplication em = ems.get(world.below(ems.size()));
+        final ExtentRecord extent = em.table().values().stream()
+                .filter(each -> each.kind().segments() > 1)
+                .findFirst()
+                .orElse(null);
+        if (extent == null) {
+            return;
+        }
+        for (final ExtentApplication each : ems) {
+            List.copyOf(each.table().values()).stream()
+                    .filter(other -> !other.equals(extent))
+                    .forEach(other -> each.delete(other.id()));
+        }
+        final int needed = extent.chunk(0);
+        final List<Integer> stopped = new ArrayList<>(extent.siblingsOf(0)
+                .subList(0, extent.kind().segments() - extent.kind().needed()));
+        if (mode == StopMode.CHECK) {
+            keepRequesting(StopMode.CHECK, stopped);
+            em.wipe(needed, fleet.restart(needed, 0));
+            keepRequesting(StopMode.CHECK, stopped);
+        } else {
+            em.calls().delayCopies((int) REPORT_MS);
+            inDomain(fleet.oracle().chunk(needed), FleetOracle.NODE)
+                    .forEach(chunk -> fleet.give("removeChunk", "'chunk':" + chunk.id()));
+            simulation.pass(1_000, false);
+            em.calls()
+                    .copies
+                    .values()
+                    .forEach(copy -> stopped.add(copy.destination().id()));
+            keepRequesting(StopMode.HOLD, stopped);
+        }
+    }
+
+    private void keepRequesting(final StopMode mode, final List<Integer> chunks) {
+        for (long ms = 0; ms < REPORT_MS + 1_000; ms += 100) {
+            operator.request(mode, chunks);
+            simulation.pass(100, false);
+        }
     }
 
     /** The sessions stay open, so the keepers cannot know. */

@@ -79,8 +79,8 @@ public final class SafetySimulation implements AutoCloseable {
         restoreLaw = new RestoreLaw(world, fleet.queries);
         server.afterReply(this::onReply);
         server.afterTick(() -> {
-            UsableSpaceLaw.check(fleet);
             tierLaw.onTick(fleet.oracle());
+            UsableSpaceLaw.check(fleet);
         });
         dataLaw = new DataLaw(world, ems);
         // With few extents, most stops are approved.
@@ -140,7 +140,7 @@ public final class SafetySimulation implements AutoCloseable {
             turn(true);
         }
         heal();
-        new Incidents(world, fleet, ems, this).runAny();
+        new Incidents(world, fleet, ems, this, new StopOperator(world, fleet, stopLaw)).runFor(options.seed());
         // The default mode replays every history.
         if (world.chance(250)) {
             server.checkReplay();

@@ -81,6 +81,12 @@ final class StopOperator {
         world.seen.add(what + value.name().toLowerCase(Locale.ROOT).replace('_', ' '));
     }
 
+    /** Sends or repeats a request for the nodes of some chunks. */
+    void request(final StopMode mode, final List<Integer> chunks) {
+        final List<Integer> nodes = chunks.stream().map(fleet::nodeOf).toList();
+        send(new StopRequest(owner, mode, 6_000, "operator", 0, nodes), new TreeSet<>(nodes));
+    }
+
     private StopRequest anyRequest() {
         final ChunkFacts chunk = fleet.oracle().chunk(fleet.anyChunk());
         level = 2 + world.below(3);

@@ -30,6 +30,8 @@ final class TierLaw {
     private static final int FAST_END_PERCENT = 77;
     private static final int FAST_PERCENT = 80;
 
+    private static final int STEPS_PER_CHECK = 10;
+
     private final World world;
     private final BlockingQueries server;
 
@@ -37,6 +39,8 @@ final class TierLaw {
     private final Set<Integer> reducedPools = new HashSet<>();
 
     private final Map<Integer, Long> fastAtNs = new HashMap<>();
+
+    private int steps;
 
     TierLaw(final World world, final BlockingQueries server) {
         this.world = world;
@@ -121,7 +125,8 @@ final class TierLaw {
 
     /** After each step. */
     void check(final List<ExtentApplication> ems) {
-        if (ems.stream().allMatch(em -> em.changes.isEmpty() && em.fromStock.isEmpty())) {
+        if (++steps % STEPS_PER_CHECK != 0
+                && ems.stream().allMatch(em -> em.changes.isEmpty() && em.fromStock.isEmpty())) {
             return;
         }
         final HeldSpace held = new HeldSpace(ems);

@@ -8,6 +8,7 @@ import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.ExtentTable;
 import io.stowage.client.keeper.Keeper;
 import io.stowage.client.keeper.KeeperSettings;
+import io.stowage.client.keeper.PolicyStatus;
 import io.stowage.client.keeper.TieredDisks;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
@@ -118,6 +119,10 @@ public final class SimulatedKeeper {
 
     public @Nullable Chunk chunk(final int id) {
         return keeper().chunk(id);
+    }
+
+    public PolicyStatus policyStatus() {
+        return keeper().policyStatus();
     }
 
     /** Whether a placement of either kind of a policy is in stock. */

@@ -8,6 +8,8 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** No survival claim exceeds the truth, no stop check says yes wrongly, and moves and conversions keep their rules. {@code DeclaredFaultsTest} shows that the laws can fail. */
 class SafetySimulationTest {
@@ -74,6 +76,20 @@ class SafetySimulationTest {
                         "stop basis: single segments",
                         "stop basis: too old",
                         "stop basis: unresponsive");
+    }
+
+    @ParameterizedTest(name = "seed {0}: {4}")
+    @CsvSource({
+        "23, 800, 18, 3, a table exception aborted the poll while an allocation was overdue",
+        "26, 800, 18, 3, a table exception aborted the poll while an allocation was overdue",
+        "500, 200, 12, 2, a pin waits because critical hosts would lower its spread",
+    })
+    void shouldKeepTheLawsInHistoriesThatOnceFailed(
+            final long seed, final int steps, final int chunks, final int ems, final String bug) {
+        assertThat(SafetySimulation.run(SimulationOptions.of(seed, steps).withFleet(chunks, ems))
+                        .violations())
+                .as(bug)
+                .isEmpty();
     }
 
     @Test
