@@ -78,7 +78,7 @@ record ClusterMembers(List<Member> members) {
         }
         final int id = id(text.substring(0, equals));
         if (id < 0) {
-            throw malformed(channel, "'" + text + "' has an id that is no number from 0 on");
+            throw malformed(channel, "'" + text + "' has an id that is not a non-negative integer");
         }
         try {
             final HostPort endpoint = HostPort.parse(text.substring(equals + 1));

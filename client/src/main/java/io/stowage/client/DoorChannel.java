@@ -41,7 +41,7 @@ enum DoorChannel {
             final HostPort parsed = HostPort.parse(endpoint);
             return InetSocketAddress.createUnresolved(parsed.host(), parsed.port());
         } catch (final IllegalArgumentException e) {
-            throw new StowageException("'" + channel + "' does not say where the server takes " + what + ": '"
+            throw new StowageException("'" + channel + "' is not a valid channel for " + what + ": '"
                     + endpoint + "' " + e.getMessage() + "; write " + prefix + example
                     + ", or all members of a cluster with commas between them");
         }

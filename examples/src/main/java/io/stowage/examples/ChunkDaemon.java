@@ -135,7 +135,7 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
 
     @Override
     public void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {
-        System.err.println("stopped for good: " + ResultText.of(result, reason, expected, found));
+        System.err.println("stopped permanently: " + ResultText.of(result, reason, expected, found));
     }
 
     @Override

@@ -134,7 +134,7 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
         try {
             table.add(granted);
         } catch (final IOException notSaved) {
-            System.err.println("the extents are given back, as the table cannot be saved: " + notSaved);
+            System.err.println("releasing the extents, because the table cannot be saved: " + notSaved);
             return ReserveAction.ABANDON;
         }
         System.out.println("got " + granted.size() + " extents, has " + table.size());
@@ -201,7 +201,7 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
             table.replace(move.id, move.extent.moved(move.chunk, reposition.destination(), reposition.version()));
             return true;
         } catch (final IOException notSaved) {
-            System.err.println("a segment stays, as the table cannot be saved: " + notSaved);
+            System.err.println("cancelling the move, because the table cannot be saved: " + notSaved);
             return false;
         }
     }
@@ -218,12 +218,13 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
 
     @Override
     public void onLeaseHint(final int chunk, final boolean mayOwn) {
-        System.out.println("chunk " + chunk + (mayOwn ? " may serve extents" : " ails: let others serve its extents"));
+        System.out.println(
+                "chunk " + chunk + (mayOwn ? " may serve extents" : " is degraded: move its leases elsewhere"));
     }
 
     @Override
     public void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {
-        System.err.println("stopped for good: " + ResultText.of(result, reason, expected, found));
+        System.err.println("stopped permanently: " + ResultText.of(result, reason, expected, found));
     }
 
     @Override

@@ -200,7 +200,7 @@ public final class DirectReadLatency {
          */
         public DirectReadLatency conclude() {
             if (concluded) {
-                throw new IllegalStateException("this context has made its probe already; make a new one");
+                throw new IllegalStateException("the context was already used; create a new one");
             }
             final Path checkedDirectory = directory;
             if (checkedDirectory == null) {

@@ -167,7 +167,7 @@ public final class NodeProbe {
          */
         public NodeProbe conclude() {
             if (concluded) {
-                throw new IllegalStateException("this context has made its probe already; make a new one");
+                throw new IllegalStateException("the context was already used; create a new one");
             }
             check("answerLimitNs", answerLimitNs);
             check("totalLimitNs", totalLimitNs);

@@ -297,7 +297,7 @@ final class DirectReadLatencyTest {
         used.conclude();
         assertThatThrownBy(used::conclude)
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("this context has made its probe already; make a new one");
+                .hasMessage("the context was already used; create a new one");
     }
 
     private static DirectReadLatency.Context context(final Path directory) {

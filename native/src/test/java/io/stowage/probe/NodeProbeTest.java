@@ -177,6 +177,6 @@ final class NodeProbeTest {
         used.conclude();
         assertThatThrownBy(used::conclude)
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("this context has made its probe already; make a new one");
+                .hasMessage("the context was already used; create a new one");
     }
 }

@@ -68,7 +68,7 @@ class ServerSettingsTest {
                 "'5707' is not an endpoint: it has no port; write it like localhost:5707 or [::1]:5707");
         assertRefused(
                 context().endpoint("localhost:70000"),
-                "'localhost:70000' is not an endpoint: it has a port that is no number from 0 to 65535; write it like localhost:5707 or [::1]:5707");
+                "'localhost:70000' is not an endpoint: it has a port that is not a number from 0 to 65535; write it like localhost:5707 or [::1]:5707");
         final StandaloneServer.Context queue = context();
         queue.sessions().replyQueueBytes(1_001);
         assertRefused(queue, "replyQueueBytes must be a positive multiple of 8: 1001");

@@ -107,7 +107,7 @@ class DiffCommandTest {
         assertThat(Cli.run("journal", "diff", journal.toString()).complaint(ExitCode.USAGE))
                 .contains("name either FROM (and TO)");
         assertThat(Cli.run("journal", "diff", journal.toString(), "500", "100").complaint(ExitCode.FAILED))
-                .contains("TO lies before FROM");
+                .contains("TO is before FROM");
     }
 
     @Test
@@ -117,7 +117,7 @@ class DiffCommandTest {
 
         assertThat(compare(one, other).text())
                 .contains("no difference up to position ")
-                .contains(one + " goes on to position")
+                .contains(one + " continues to position")
                 .contains(other + " does not");
         assertThat(compare(one, journal(START + RESERVE)).text()).contains("both journals end there");
     }

@@ -81,7 +81,7 @@ class SimCommandTest {
 
         // then
         final String seed = text.lines().findFirst().orElseThrow().substring("seed ".length());
-        assertThat(text).endsWith("seed " + seed + ", 20 steps: every law holds\n");
+        assertThat(text).endsWith("seed " + seed + ", 20 steps: all invariants hold\n");
         assertThat(Cli.run("sim", "--steps", "20", "--seed", seed).text())
                 .isEqualTo(text.substring(text.indexOf('\n') + 1));
     }
@@ -118,7 +118,7 @@ class SimCommandTest {
 
         // then
         assertThat(failed.status()).isEqualTo(ExitCode.FAILED);
-        assertThat(failed.err()).contains("seed 1 BREAKS A LAW at step ");
+        assertThat(failed.err()).contains("seed 1 VIOLATES AN INVARIANT at step ");
         assertThat(failed.out()).contains("the first: seed ").doesNotContain("the smallest run");
     }
 

@@ -86,7 +86,7 @@ class SnapshotCommandTest {
         assertThat(Files.size(file)).isEqualTo(exported.get("bytes").longValue());
         assertThat(Cli.run("journal", "export-snapshot", directory.toString(), "--out", file.toString())
                         .complaint(ExitCode.FAILED))
-                .contains("is there already");
+                .contains("already exists");
     }
 
     @Test

@@ -63,7 +63,7 @@ class UsageTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    localhost:x           | stowage: 'localhost:x' is not a server: it has a port that is no number from 1 to 65535; write ipc, HOST:PORT as in localhost:5707, or the members of a cluster as in cluster:0=host0:5710,1=host1:5710,2=host2:5710
+                    localhost:x           | stowage: 'localhost:x' is not a server: it has a port that is not a number from 1 to 65535; write ipc, HOST:PORT as in localhost:5707, or the members of a cluster as in cluster:0=host0:5710,1=host1:5710,2=host2:5710
                     cluster:0=localhost   | stowage: 'cluster:0=localhost' does not name a cluster: '0=localhost' has no port; write it like cluster:0=host0:5710,1=host1:5710,2=host2:5710
                     """)
     void shouldSayWhatIsWrongWithTheServer(final String server, final String complaint) {

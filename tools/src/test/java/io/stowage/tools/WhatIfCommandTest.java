@@ -274,7 +274,7 @@ class WhatIfCommandTest {
                 .contains("diverges  at position")
                 .containsPattern("allocation items OK +1 +0")
                 .containsPattern("allocation items NO_SPACE +0 +1")
-                .contains("24 segments (6 GiB) of the history are nowhere in the other one");
+                .contains("24 segments (6 GiB) exist only in the recorded history");
     }
 
     @Test

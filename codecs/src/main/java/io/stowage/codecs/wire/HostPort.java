@@ -86,7 +86,7 @@ public record HostPort(String host, int port) {
         } catch (final NumberFormatException notANumber) {
             // Reported below, like a number that is out of range.
         }
-        throw new IllegalArgumentException("has a port that is no number from " + lowest + " to " + MAX_PORT);
+        throw new IllegalArgumentException("has a port that is not a number from " + lowest + " to " + MAX_PORT);
     }
 
     private static String host(final String written) {

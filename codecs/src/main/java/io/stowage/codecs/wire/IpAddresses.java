@@ -94,7 +94,7 @@ public final class IpAddresses {
      */
     public static int port(final int port) {
         if (port < 0 || port > MAX_PORT) {
-            throw new IllegalArgumentException(port + " is no port; ports are from 1 to " + MAX_PORT);
+            throw new IllegalArgumentException(port + " is not a valid port; ports are from 1 to " + MAX_PORT);
         }
         return port;
     }

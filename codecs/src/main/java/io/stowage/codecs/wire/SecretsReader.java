@@ -126,7 +126,7 @@ public final class SecretsReader {
         // What is as long as a secret may be one, on the wrong side: it is not for a log.
         final boolean mayBeSecret = name.length() >= 2 * MIN_LENGTH;
         throw new IOException(
-                where + (mayBeSecret ? "no role stands before the '='" : "there is no role '" + name + "'")
+                where + (mayBeSecret ? "expected a role before the '='" : "there is no role '" + name + "'")
                         + "; the roles are EXTENT_MANAGER, CHUNK, SERVICE_MANAGER, OPERATOR and MEMBER, or"
                         + " MEMBER-0 for one member");
     }

@@ -59,7 +59,8 @@ public final class SessionProof {
             mac.init(new SecretKeySpec(key, ALGORITHM));
             return mac;
         } catch (final GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM takes no key of " + key.length + " bytes for " + ALGORITHM, e);
+            throw new IllegalStateException(
+                    "this JVM does not accept a key of " + key.length + " bytes for " + ALGORITHM, e);
         }
     }
 

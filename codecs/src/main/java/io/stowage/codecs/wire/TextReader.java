@@ -61,7 +61,7 @@ public final class TextReader extends Reader {
         try (Reader reader = new TextReader(Files.newInputStream(file))) {
             for (int count = reader.read(part); count >= 0; count = reader.read(part)) {
                 if (text.append(part, 0, count).length() > MAX_CHARACTERS) {
-                    throw new IOException("it is larger than 1 MiB, which no such file is");
+                    throw new IOException("it exceeds the limit of 1 MiB");
                 }
             }
         }

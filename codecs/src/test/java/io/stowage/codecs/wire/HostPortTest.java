@@ -31,9 +31,9 @@ class HostPortTest {
         "[fd00::1],    has no port",
         ":5707,        has no host",
         "[]:5707,      has no host",
-        "host:http,    has a port that is no number from 1 to 65535",
-        "host:0,       has a port that is no number from 1 to 65535",
-        "host:65536,   has a port that is no number from 1 to 65535",
+        "host:http,    has a port that is not a number from 1 to 65535",
+        "host:0,       has a port that is not a number from 1 to 65535",
+        "host:65536,   has a port that is not a number from 1 to 65535",
         "[fd00::1:1,   has brackets that do not enclose its host",
         "[fd00::1]x:1, has brackets that do not enclose its host",
         "fd00::1:5707, has a host that is neither a name nor an address (write IPv6 in brackets)",
@@ -59,7 +59,7 @@ class HostPortTest {
                 .withMessage("has no port");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> HostPort.parse("host:-1", 9))
-                .withMessage("has a port that is no number from 0 to 65535");
+                .withMessage("has a port that is not a number from 0 to 65535");
     }
 
     @ParameterizedTest

@@ -90,7 +90,7 @@ class TextReaderTest {
 
         Files.writeString(file, "#", StandardOpenOption.APPEND);
 
-        assertThatThrownBy(() -> TextReader.read(file)).hasMessage("it is larger than 1 MiB, which no such file is");
+        assertThatThrownBy(() -> TextReader.read(file)).hasMessage("it exceeds the limit of 1 MiB");
     }
 
     @Test

@@ -72,7 +72,7 @@ public final class RequestLine {
                 throw new BadLine("the body must be a JSON object with the fields of the command");
             }
             if (json.has(COMMAND) && !name.equals(json.get(COMMAND).stringValue(""))) {
-                throw BadLine.ofField(COMMAND, "names another command than the address; leave it out");
+                throw BadLine.ofField(COMMAND, "differs from the command in the URL; leave it out");
             }
             return new RequestLine(json.put(COMMAND, name));
         });
@@ -157,7 +157,7 @@ public final class RequestLine {
 
     private static void refuseIf(final boolean isThere, final String what) {
         if (isThere) {
-            throw new BadLine(what + " steers a scenario; a running server takes commands and queries only");
+            throw new BadLine(what + " is only for scenarios; a running server takes commands and queries only");
         }
     }
 

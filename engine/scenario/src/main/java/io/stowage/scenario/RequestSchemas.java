@@ -32,7 +32,11 @@ final class RequestSchemas {
             add(schema, Shorthand.WIDTHS, widths(), false);
         } else if (message.templateId() == RegisterChunkDecoder.TEMPLATE_ID) {
             add(schema, Exchange.CHUNK, id("The ID that is stored on the disk; 0: none", 0), false);
-            add(schema, Exchange.INCARNATION, int64("That of its keepalives. Give it together with keepsId"), false);
+            add(
+                    schema,
+                    Exchange.INCARNATION,
+                    int64("The incarnation in the chunk's keepalives. Give it together with keepsId"),
+                    false);
         }
         for (final SchemaField state : RowFilter.fieldsOf(message)) {
             add(schema, state.name(), list(components.enumeration(state), "Only rows with one of these values"), false);

@@ -19,7 +19,7 @@ record Resiliency(short replicas, short ecData, short ecParity) {
             return new Resiliency((short) fields.number("replicas", 0, Fields.UINT8_MAX), (short) 0, (short) 0);
         }
         if (fields.has("replicas")) {
-            throw fields.wrong("ec", "absent where 'replicas' is told", fields.required("ec"));
+            throw fields.wrong("ec", "absent if 'replicas' is given", fields.required("ec"));
         }
         final Matcher matcher = EC.matcher(fields.text("ec"));
         if (!matcher.matches()) {

@@ -125,7 +125,7 @@ public final class ScenarioRunner {
         } catch (final BadLine wrong) {
             throw new ScenarioException(line, wrong.text());
         } catch (final InvariantViolation broken) {
-            throw new ScenarioException(line, "the engine found itself wrong: " + broken.getMessage());
+            throw new ScenarioException(line, "the engine failed its self-check: " + broken.getMessage());
         }
     }
 
@@ -133,7 +133,7 @@ public final class ScenarioRunner {
         try {
             return JSON.readTree(text);
         } catch (final StreamConstraintsException tooMuch) {
-            throw new BadLine("more than a line may have: " + MAX_DEPTH + " levels of brackets, " + MAX_TOKENS
+            throw new BadLine("the line exceeds a limit: " + MAX_DEPTH + " levels of brackets, " + MAX_TOKENS
                     + " names and values, numbers of 1,000 digits");
         } catch (final JacksonException notJson) {
             final String why = notJson.getOriginalMessage().lines().findFirst().orElse("");

@@ -33,7 +33,7 @@ public final class ServerTarget implements ScenarioTarget {
     public void tick(final long millis, final long stepMs) {
         if (millis > LONGEST_WAIT_MS) {
             throw new BadLine("field 'tick' must be at most " + LONGEST_WAIT_MS
-                    + " with --connect, for a running server's time is waited for, found " + millis);
+                    + " with --connect, because the runner waits in real time, found " + millis);
         }
         final long startNs = System.nanoTime();
         for (long leftMs = millis; leftMs > 0; leftMs = millis - (System.nanoTime() - startNs) / 1_000_000) {

@@ -100,7 +100,7 @@ class ScenarioRunnerTest {
             {"tier":"CAPACITY","replicas":1}                     | field 'items[0].provision' is missing
             {"tier":"CAPACITY","provision":"THIN"}               | field 'items[0].replicas' is missing
             {"tier":"CAPACITY","provision":"THIN","ec":"4-2"}    | field 'items[0].ec' must be like "4+2", found "4-2"
-            {"tier":"CAPACITY","provision":"THIN","ec":"4+2","replicas":1} | field 'items[0].ec' must be absent where 'replicas' is told, found "4+2"
+            {"tier":"CAPACITY","provision":"THIN","ec":"4+2","replicas":1} | field 'items[0].ec' must be absent if 'replicas' is given, found "4+2"
             {"tier":"CAPACITY","provision":"THIN","replicas":1,"exclude":[1,-2]} | field 'items[0].exclude[1]' must be a whole number from 0 to 4294967294, found -2
             {"tier":"CAPACITY","provision":"THIN","replicas":1,"existing":3} | field 'items[0].existing' must be a list, found 3
             {"tier":"CAPACITY","provision":"THIN","replicas":1,"extent":3} | unknown field 'items[0].extent'; did you mean 'extents'?
@@ -289,16 +289,15 @@ class ScenarioRunnerTest {
 
         assertThatThrownBy(() -> runner.runLine(line))
                 .isInstanceOf(ScenarioException.class)
-                .hasMessage(
-                        "line 1: more than a line may have: 32 levels of brackets, 1000000 names and values, numbers"
-                                + " of 1,000 digits");
+                .hasMessage("line 1: the line exceeds a limit: 32 levels of brackets, 1000000 names and values, numbers"
+                        + " of 1,000 digits");
     }
 
     @Test
     void shouldRefuseALineOfMoreValuesThanAnyCommandHas() {
         final String line = "{\"expect\":[" + "1,".repeat(1_000_000) + "1]}";
 
-        assertThatThrownBy(() -> runner.runLine(line)).hasMessageStartingWith("line 1: more than a line may have: ");
+        assertThatThrownBy(() -> runner.runLine(line)).hasMessageStartingWith("line 1: the line exceeds a limit: ");
     }
 
     @Test

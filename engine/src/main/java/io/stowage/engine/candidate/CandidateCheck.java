@@ -60,8 +60,7 @@ final class CandidateCheck {
         Invariant.check(
                 slack < 0 || slack <= eligibility.mostSlack(chunk, tier),
                 "the slack of a candidate is never more than it has");
-        Invariant.checkEquals(
-                eligibility.filledOf(chunk, tier), blocks.filled(lane), "what a candidate is filled by", chunk);
+        Invariant.checkEquals(eligibility.filledOf(chunk, tier), blocks.filled(lane), "fill of a candidate", chunk);
         final int weight = eligibility.weightOf(chunk, tier);
         Invariant.checkEquals(weight, blocks.weight(lane), "weight of a candidate", chunk);
         Invariant.checkEquals(
@@ -76,14 +75,14 @@ final class CandidateCheck {
         final int room = view >> 1;
         Invariant.checkEquals(sums[view], views.weightBefore(view, position), "weight before a position", view);
         final boolean isIn = ((eligibility.viewsOf(chunk, tier) >>> view) & 1) != 0;
-        Invariant.check(isIn == views.contains(view, position), "a view holds who is in it");
+        Invariant.check(isIn == views.contains(view, position), "view membership matches the tables");
         sums[view] += isIn ? eligibility.weightOf(chunk, tier) : 0;
         final boolean isTight =
                 eligibility.takesSegments(chunk, tier) && ((eligibility.viewsOf(chunk, tier) >>> (2 * room)) & 1) == 0;
         Invariant.checkEquals(
                 isTight ? Math.max(0, eligibility.roomOf(chunk, tier, room)) : 0,
                 views.rooms().value(room, position),
-                "room of a chunk that is nearly full",
+                "free space of a nearly full chunk",
                 chunk);
     }
 }

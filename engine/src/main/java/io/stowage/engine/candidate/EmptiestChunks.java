@@ -129,7 +129,7 @@ public final class EmptiestChunks {
             for (int plane = 0; plane < SpaceClass.TIERS * PLANES; plane++) {
                 Invariant.check(
                         tree.value(plane, position) >= valueOf(plane, chunk, loads.of(chunk, plane / PLANES)),
-                        "no chunk is emptier than moves know");
+                        "the move index never understates free space");
             }
         }
     }

@@ -281,7 +281,7 @@ public final class RebuildHeadroom implements NewDataLimit {
             }
         }
         for (int sum = 0; sum < expected.length; sum++) {
-            Invariant.checkEquals(expected[sum], uncountedInPool[sum], "what does not count of a pool", sum);
+            Invariant.checkEquals(expected[sum], uncountedInPool[sum], "uncounted bytes of a pool", sum);
         }
     }
 }

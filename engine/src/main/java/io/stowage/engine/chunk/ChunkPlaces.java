@@ -148,7 +148,7 @@ public final class ChunkPlaces {
                 silent += chunks.isPresent(chunk) ? 0 : 1;
             }
             Invariant.checkEquals(count, nodes.chunks(node), "chunks of a node", node);
-            Invariant.checkEquals(silent, nodes.silentChunks(node), "silent chunks of a node", node);
+            Invariant.checkEquals(silent, nodes.silentChunks(node), "unresponsive chunks of a node", node);
         }
     }
 

@@ -105,7 +105,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
         final int templateId = length < Frame.COMMAND_HEADER_OFFSET ? 0 : Frame.templateId(buffer, offset);
         if (templateId != ReserveForAllocationDecoder.TEMPLATE_ID
                 && templateId != ReserveForRepositionDecoder.TEMPLATE_ID) {
-            throw new IllegalArgumentException("the entry is no reservation; name the position of one");
+            throw new IllegalArgumentException("the entry is not a reservation; give the position of one");
         }
         if (CommandShape.check(buffer, offset, length) == Reason.NONE) {
             asked = templateId == ReserveForAllocationDecoder.TEMPLATE_ID

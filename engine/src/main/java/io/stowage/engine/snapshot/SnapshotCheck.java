@@ -15,7 +15,7 @@ public final class SnapshotCheck {
     /** Reads every byte: what is wrong with it, or null. */
     public static @Nullable String fault(final DirectBuffer source, final int offset, final int length) {
         if (length < SnapshotLayout.HEADER_LENGTH) {
-            return "it is cut off";
+            return "it is truncated";
         }
         if (source.getLong(offset + SnapshotLayout.MAGIC_OFFSET, ByteOrder.LITTLE_ENDIAN) != SnapshotLayout.MAGIC
                 || source.getLong(offset + SnapshotLayout.HEADER_HASH_OFFSET, ByteOrder.LITTLE_ENDIAN)
@@ -34,7 +34,7 @@ public final class SnapshotCheck {
             final int tableLength =
                     bytes > end ? -1 : source.getInt(at + SnapshotLayout.TABLE_LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN);
             if (tableLength < 0 || tableLength > end - bytes) {
-                return "it is cut off";
+                return "it is truncated";
             }
             if (source.getLong(at + SnapshotLayout.TABLE_HASH_OFFSET, ByteOrder.LITTLE_ENDIAN)
                     != LongHashFunction.xx3().hashMemory(source.addressOffset() + bytes, tableLength)) {
@@ -42,7 +42,7 @@ public final class SnapshotCheck {
             }
             at = bytes + tableLength;
         }
-        return at == end ? null : "something follows its end";
+        return at == end ? null : "it has trailing bytes";
     }
 
     /**

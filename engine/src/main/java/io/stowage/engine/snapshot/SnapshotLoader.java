@@ -47,10 +47,10 @@ public final class SnapshotLoader {
         final int level = SnapshotLayout.level(source, offset);
         int tableOffset = offset + SnapshotLayout.HEADER_LENGTH;
         for (final RowTable table : tables.savedAt(level)) {
-            require(tableOffset + SnapshotLayout.TABLE_HEADER_LENGTH <= offset + length, "it is cut off");
+            require(tableOffset + SnapshotLayout.TABLE_HEADER_LENGTH <= offset + length, "it is truncated");
             final int tableLength =
                     source.getInt(tableOffset + SnapshotLayout.TABLE_LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN);
-            require(tableLength >= 0 && tableLength <= offset + length - tableOffset, "it is cut off");
+            require(tableLength >= 0 && tableLength <= offset + length - tableOffset, "it is truncated");
             if (table.equals(wanted)) {
                 return Math.max(1, table.rowsIn(tableLength, level));
             }
@@ -65,19 +65,19 @@ public final class SnapshotLoader {
         int tableOffset = offset + SnapshotLayout.HEADER_LENGTH;
         tables.all.forEach(RowTable::wipe);
         for (final RowTable table : tables.savedAt(level)) {
-            require(tableOffset + SnapshotLayout.TABLE_HEADER_LENGTH <= offset + length, "it is cut off");
+            require(tableOffset + SnapshotLayout.TABLE_HEADER_LENGTH <= offset + length, "it is truncated");
             final int tableLength =
                     source.getInt(tableOffset + SnapshotLayout.TABLE_LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN);
             final long hash = source.getLong(tableOffset + SnapshotLayout.TABLE_HASH_OFFSET, ByteOrder.LITTLE_ENDIAN);
             require(source.getInt(tableOffset + SnapshotLayout.TABLE_ZEROS_OFFSET) == 0, "a table's header is damaged");
             tableOffset += SnapshotLayout.TABLE_HEADER_LENGTH;
-            require(tableLength >= 0 && tableLength <= offset + length - tableOffset, "it is cut off");
+            require(tableLength >= 0 && tableLength <= offset + length - tableOffset, "it is truncated");
             table.copyFrom(source, tableOffset, tableLength, level);
             require(table.hash(0, level) == hash, "the bytes of table " + table.name() + " are damaged");
             tableOffset += tableLength;
         }
-        require(tableOffset == offset + length, "something follows its end");
-        require(tables.cluster.level() == level, "its header names another feature level than its state");
+        require(tableOffset == offset + length, "it has trailing bytes");
+        require(tables.cluster.level() == level, "its header and state have different feature levels");
         require(
                 tables.hash() == source.getLong(offset + SnapshotLayout.STATE_HASH_OFFSET, ByteOrder.LITTLE_ENDIAN),
                 "the state hash differs");
@@ -97,10 +97,10 @@ public final class SnapshotLoader {
     }
 
     private void checkHeader(final Tables tables) {
-        require(length >= SnapshotLayout.HEADER_LENGTH, "it is cut off");
+        require(length >= SnapshotLayout.HEADER_LENGTH, "it is truncated");
         require(
                 source.getLong(offset + SnapshotLayout.MAGIC_OFFSET, ByteOrder.LITTLE_ENDIAN) == SnapshotLayout.MAGIC,
-                "it does not begin like one");
+                "its magic number is wrong");
         final int level = SnapshotLayout.level(source, offset);
         final String levelFault = SnapshotLayout.levelFault(level);
         require(levelFault == null, String.valueOf(levelFault));
@@ -112,7 +112,7 @@ public final class SnapshotLoader {
         require(
                 source.getInt(offset + SnapshotLayout.TABLES_OFFSET, ByteOrder.LITTLE_ENDIAN)
                         == tables.savedAt(level).size(),
-                "it holds another set of tables");
+                "it has a different set of tables");
     }
 
     private static void require(final boolean condition, final String fault) {

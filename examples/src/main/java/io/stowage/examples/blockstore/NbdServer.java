@@ -44,7 +44,7 @@ final class NbdServer {
                     Thread.ofPlatform().start(() -> serve(socket, volumes));
                 }
             } catch (final IOException failure) {
-                System.err.println("NBD takes no more connections: " + failure);
+                System.err.println("the NBD listener stopped: " + failure);
             }
         });
         return listener;

@@ -143,7 +143,7 @@ final class Table implements ExtentTable {
                 extents.put(id, new Extent(id, Layout.valueOf(words[2]).kind, Long.parseLong(words[3]), segments));
             }
             case "removed" -> extents.remove(id);
-            default -> throw new IllegalArgumentException("the table has a line that is not understood: " + line);
+            default -> throw new IllegalArgumentException("invalid line in the table: " + line);
         }
     }
 }

@@ -20,7 +20,7 @@ record Volume(long id, String name, long bytes, VolumeType type) {
             throw new IllegalArgumentException("a volume's name has up to 64 letters, digits, dots and dashes");
         }
         if (bytes < 1 || bytes > (long) EXTENT_BYTES << INDEX_BITS) {
-            throw new IllegalArgumentException("a volume has 1M to 4T");
+            throw new IllegalArgumentException("the size must be from 1M to 4T");
         }
     }
 

@@ -129,8 +129,8 @@ final class KeptSession implements AutoCloseable {
             if (code == OfferCode.FRAME_TOO_LONG) {
                 throw Refused.malformed(
                         HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
-                        "the line makes a message of " + length + " bytes, and the server takes "
-                                + open.maxFrameLength() + "; ask for less at once");
+                        "the request encodes to " + length + " bytes, and the server takes " + open.maxFrameLength()
+                                + "; ask for less at once");
             }
             if (isOver(open, beganNs)) {
                 close();

@@ -107,7 +107,7 @@ final class KeptSessions {
                     .filter(entry -> entry.getValue().users == 0)
                     .findFirst()
                     .orElseThrow(() -> Refused.busy(
-                            ofRole.size() + " senders of this role have requests under way, the most that are taken"))
+                            ofRole.size() + " senders of this role have requests in progress, which is the limit"))
                     .getKey();
             displaced.add(kept.remove(oldest));
         }

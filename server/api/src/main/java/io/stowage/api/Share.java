@@ -18,7 +18,7 @@ final class Share {
     /** A place for one more request. */
     synchronized Place enter() {
         if (requests == maxRequests) {
-            throw Refused.busy(requests + " requests of this role are under way, the most that are taken");
+            throw Refused.busy(requests + " requests of this role are in progress, which is the limit");
         }
         requests++;
         return new Place();

@@ -159,14 +159,14 @@ class HttpsDoorTest {
     void shouldRefuseWhatSteersAScenarioAndNameWhatIsWrongWithALine() {
         final RawHttps door = connect();
         """
-        {"tick":1000}                                         | 'tick' steers a scenario
-        {"restart":"log"}                                     | 'restart' steers a scenario
-        {"expect":{"result":"OK"}}                            | 'expect' steers a scenario
+        {"tick":1000}                                         | 'tick' is only for scenarios
+        {"restart":"log"}                                     | 'restart' is only for scenarios
+        {"expect":{"result":"OK"}}                            | 'expect' is only for scenarios
         {"command":"sessionClosed","sessionId":0}             | 'sessionClosed' is an entry that only the server
         {"command":"startAfresh","ems":[1]}                   | 'startAfresh' is an entry that only the server
-        {"command":"status","session":0}                      | field 'session' steers a scenario
-        {"command":"status","after":5}                        | field 'after' steers a scenario
-        {"command":"status","correlationId":5}                | field 'correlationId' steers a scenario
+        {"command":"status","session":0}                      | field 'session' is only for scenarios
+        {"command":"status","after":5}                        | field 'after' is only for scenarios
+        {"command":"status","correlationId":5}                | field 'correlationId' is only for scenarios
         {"command":"emHeartbeat"}                             | field 'em' is missing; each request names
         {"command":"emHeartbeat","em":0}                      | the id of an extent manager is a number from 1
         {"command":"keepAlive","chunk":1,"fence":"last"}      | field 'fence' cannot be "last"
@@ -180,7 +180,7 @@ class HttpsDoorTest {
                                                               | the body is empty
         """.lines().map(row -> row.split(" *\\| ", 2)).forEach(
                 row -> assertThat(door.post(row[0], manager).complaint()).startsWith("400 " + row[1]));
-        assertThat(door.post("[".repeat(10_000), manager).complaint()).startsWith("400 more than a line may have");
+        assertThat(door.post("[".repeat(10_000), manager).complaint()).startsWith("400 the line exceeds a limit");
     }
 
     @Test
@@ -703,7 +703,7 @@ class HttpsDoorTest {
         begin(manager, 100, 100);
         final Response refused = connect().post(STATUS, manager);
 
-        assertThat(refused.complaint()).startsWith("503 3 requests of this role are under way");
+        assertThat(refused.complaint()).startsWith("503 3 requests of this role are in progress");
         assertThat(refused.headers()).containsEntry("retry-after", "1");
         assertThat(connect().post(STATUS, operator).status()).isEqualTo(200);
         first.close();

@@ -121,7 +121,7 @@ class HttpsOperationsTest {
                 .startsWith("400 unknown")
                 .contains("connectEm");
         assertThat(post("connectEm", "{'command':'removeEm','em':1}", operator).complaint())
-                .startsWith("400 field 'command' names another command");
+                .startsWith("400 field 'command' differs from the command in the URL");
         assertThat(post("connectEm", "[]", manager).complaint()).startsWith("400 the body must be a JSON object");
         assertThat(post("connectEm", "", manager).complaint()).startsWith("400 field 'em' is missing");
         assertThat(post("removeEm", "{'em':1}", manager).status()).isEqualTo(403);

@@ -35,7 +35,7 @@ public final class AdminServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(AdminServer.class);
     private static final Answer UNKNOWN_HOST = Answer.text(
             HTTP_FORBIDDEN,
-            "this page is not served under that host name; ask by localhost or an address, or add the name to admin.host-names\n");
+            "this page is not served under that host name; use localhost or an IP address, or add the name to admin.host-names\n");
 
     private final HttpPort port;
 

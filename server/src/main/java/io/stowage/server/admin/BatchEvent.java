@@ -31,7 +31,7 @@ final class BatchEvent extends Event {
     int queries;
 
     @Label("Journal time")
-    @Description("Taking the batch in, writing it, and forcing it where sync = batch")
+    @Description("Receiving, writing and (with sync = batch) flushing the batch")
     @Timespan(Timespan.NANOSECONDS)
     long journalTime;
 
@@ -41,16 +41,16 @@ final class BatchEvent extends Event {
     long applyTime;
 
     @Label("Full")
-    @Description("Whether the turn took as much as it may, so that more was probably waiting")
+    @Description("Whether the duty cycle reached its limit, so more requests were probably waiting")
     boolean full;
 
     @Label("Replies waiting")
-    @Description("For slow clients, before the batch")
+    @Description("Queued for slow clients before the batch")
     @DataAmount
     long repliesWaiting;
 
     @Label("Position")
-    @Description("Of the log behind the batch")
+    @Description("Log position after the batch")
     @DataAmount
     long position;
 

@@ -119,7 +119,7 @@ public final class HostStatus {
     String obstacle() {
         final Throwable fault = failure.get();
         if (fault != null) {
-            return "a restart, for it has stopped: " + fault.getMessage();
+            return "a restart, because it has stopped: " + fault.getMessage();
         }
         return isStalled.getAsBoolean() ? "the engine's thread, which is blocked; check the disk" : obstacle.get();
     }

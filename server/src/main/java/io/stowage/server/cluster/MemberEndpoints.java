@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /**
  * Where the members of a cluster are found: {@code 0=host0:5710,1=host1:5710,2=host2:5710}, the same text on every member and for
- * every client. A member takes {@link #PORTS} ports from the one that is named on.
+ * every client. A member takes {@link #PORTS} ports from its base port.
  *
  * @param members in the order of their ids.
  */
@@ -96,7 +96,7 @@ public record MemberEndpoints(List<Member> members) {
                 if (other.overlaps(member)) {
                     throw new ServerException("members " + other.id + " and " + member.id + " share ports of "
                             + member.host + ": each takes " + PORTS
-                            + " from the one that is named on; leave at least that many between them");
+                            + " from its base port; leave at least that many between them");
                 }
             }
             members.add(member);
@@ -136,8 +136,8 @@ public record MemberEndpoints(List<Member> members) {
         } catch (final NumberFormatException notANumber) {
             // Told below, like a number that is out of range.
         }
-        throw new ServerException("'" + digits + "' in the members '" + text + "' is no " + what + " from " + least
-                + " to " + most + "; " + EXAMPLE);
+        throw new ServerException("'" + digits + "' in the members '" + text + "' is not a valid " + what + " from "
+                + least + " to " + most + "; " + EXAMPLE);
     }
 
     /**

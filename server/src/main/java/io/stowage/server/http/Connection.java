@@ -218,7 +218,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         if (!(error instanceof IOException)) {
             log.accept(caller.getHostAddress() + " could not be answered: " + error);
         } else if (state == State.SENDING) {
-            log.accept(caller.getHostAddress() + " broke off while it was answered: " + error.getMessage());
+            log.accept(caller.getHostAddress() + " disconnected during the response: " + error.getMessage());
         }
         close();
     }

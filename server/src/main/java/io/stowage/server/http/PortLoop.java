@@ -79,7 +79,7 @@ final class PortLoop {
                     turn();
                 } catch (final RuntimeException | OutOfMemoryError e) {
                     // That may pass, and must not make this thread spin.
-                    complain("cannot take callers: " + e);
+                    complain("cannot accept connections: " + e);
                     LockSupport.parkNanos(TICK_NS);
                 }
             }
@@ -111,7 +111,7 @@ final class PortLoop {
                     // As when the process has no file descriptor left. Netty then pauses accepting.
                     @Override
                     public void exceptionCaught(final ChannelHandlerContext context, final Throwable error) {
-                        complain("cannot take callers: " + error);
+                        complain("cannot accept connections: " + error);
                         context.fireExceptionCaught(error);
                     }
                 })
@@ -171,11 +171,11 @@ final class PortLoop {
         final Request request = connection.request();
         if (request == null) {
             return Answer.text(
-                    HTTP_BAD_REQUEST, "no HTTP/1 request of at most " + Connection.MAX_HEAD_BYTES + " bytes\n");
+                    HTTP_BAD_REQUEST, "not an HTTP/1 request of at most " + Connection.MAX_HEAD_BYTES + " bytes\n");
         }
         final Route route = routes.get(request.path());
         if (route == null) {
-            return Answer.text(HTTP_NOT_FOUND, "nothing here; / lists what there is\n");
+            return Answer.text(HTTP_NOT_FOUND, "not found; / lists the paths\n");
         }
         final Answer atOnce = make(route.atOnce(), request);
         if (atOnce != null) {
@@ -212,8 +212,8 @@ final class PortLoop {
         try {
             return page.apply(request);
         } catch (final RuntimeException | Error e) {
-            later(() -> complain(request.path() + " could not be made: " + e));
-            return Answer.text(HTTP_INTERNAL_ERROR, "the page could not be made; the server's log says why\n");
+            later(() -> complain(request.path() + " could not be generated: " + e));
+            return Answer.text(HTTP_INTERNAL_ERROR, "the page could not be generated; the server's log says why\n");
         }
     }
 
@@ -247,7 +247,7 @@ final class PortLoop {
 
     private void cutOff(final Connection connection, final String why) {
         if (connection.state() != State.ENDING) {
-            complain(connection.caller().getHostAddress() + " was cut off: " + why);
+            complain(connection.caller().getHostAddress() + " was disconnected: " + why);
         }
         connection.close();
     }

@@ -107,7 +107,7 @@ public final class RequestBatch implements RequestSink {
             appender.beginBatch(timestampMs);
         }
         if (appender.append(sessionId, NO_FLAGS, source, offset, length) == JournalAppender.BATCH_FULL) {
-            throw new IllegalStateException("a command was added to a batch that has no room for it: ask first");
+            throw new IllegalStateException("a command was added to a full batch");
         }
         commandCount++;
     }

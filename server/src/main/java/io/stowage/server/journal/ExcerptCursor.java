@@ -82,7 +82,7 @@ final class ExcerptCursor {
                 return check(length, expectedPosition, verifyChecksum);
             }
             if (isBatchAt(batchOffset)) {
-                return damaged("a batch is marked as Chronicle's own");
+                return damaged("a batch is marked as Chronicle metadata");
             }
             offset = nextOffset;
         }

@@ -42,7 +42,7 @@ public final class SecretsFile {
      * @throws ServerException if the file exists or cannot be written; the message says what to do.
      */
     public static void write(final Path file, final Secrets secrets) {
-        final StringBuilder text = new StringBuilder("# Whoever reads a secret may act as its owner.\n");
+        final StringBuilder text = new StringBuilder("# Anyone who can read a secret can act as its owner.\n");
         secrets.byOwner()
                 .forEach((owner, each) -> each.forEach(secret -> text.append(owner)
                         .append('=')

@@ -63,8 +63,8 @@ class MemberEndpointsTest {
         "=host0:5710, has no id",
         "0=host0, has no port",
         "0=:5710, has no host",
-        "0=host0:http, has a port that is no number from 1 to 65535",
-        "0=host0:0, has a port that is no number from 1 to 65535",
+        "0=host0:http, has a port that is not a number from 1 to 65535",
+        "0=host0:0, has a port that is not a number from 1 to 65535",
         "0=a:1;1=b:1, has a host that is neither a name nor an address (write IPv6 in brackets)",
         "0=a:1 1=b:1, has a host that is neither a name nor an address (write IPv6 in brackets)",
         "0=::1:5710, has a host that is neither a name nor an address (write IPv6 in brackets)",
@@ -81,7 +81,8 @@ class MemberEndpointsTest {
     void shouldRefuseWhatIsNoId(final String text, final String id) {
         assertThatThrownBy(() -> MemberEndpoints.parse(text))
                 .isInstanceOf(ServerException.class)
-                .hasMessage("'" + id + "' in the members '" + text + "' is no id from 0 to 2147483647; write them like"
+                .hasMessage("'" + id + "' in the members '" + text
+                        + "' is not a valid id from 0 to 2147483647; write them like"
                         + " 0=host0:5710,1=host1:5710,2=host2:5710");
     }
 
@@ -90,7 +91,8 @@ class MemberEndpointsTest {
     void shouldRefuseWhatIsNoPort(final String text, final String port) {
         assertThatThrownBy(() -> MemberEndpoints.parse(text))
                 .isInstanceOf(ServerException.class)
-                .hasMessage("'" + port + "' in the members '" + text + "' is no port from 1 to 65531; write them like"
+                .hasMessage("'" + port + "' in the members '" + text
+                        + "' is not a valid port from 1 to 65531; write them like"
                         + " 0=host0:5710,1=host1:5710,2=host2:5710");
     }
 
@@ -105,9 +107,8 @@ class MemberEndpointsTest {
     void shouldRefuseMembersThatSharePorts() {
         assertThatThrownBy(() -> MemberEndpoints.parse("0=a:5710,1=A:5714"))
                 .isInstanceOf(ServerException.class)
-                .hasMessage(
-                        "members 0 and 1 share ports of A: each takes 5 from the one that is named on; leave at least"
-                                + " that many between them");
+                .hasMessage("members 0 and 1 share ports of A: each takes 5 from its base port; leave at least"
+                        + " that many between them");
     }
 
     @Test

@@ -32,7 +32,7 @@ class TlsEndpointTest {
         "host/v1, has a host that is neither",
         "a b:1, has a host that is neither",
         "host:, has no port",
-        "host:65536, has a port that is no number",
+        "host:65536, has a port that is not a number",
     })
     void shouldNameWhatIsWrong(final String text, final String cause) {
         assertThatThrownBy(() -> TlsEndpoint.parse(text))

@@ -75,7 +75,7 @@ class HttpPortTest {
         assertThat(rest(first)).isEmpty();
         oldest.getOutputStream().write('\n');
         assertThat(rest(oldest)).endsWith("alive");
-        assertThat(log).containsExactly("127.0.0.1 was cut off: too many connections");
+        assertThat(log).containsExactly("127.0.0.1 was disconnected: too many connections");
     }
 
     @Test
@@ -90,7 +90,7 @@ class HttpPortTest {
         }
 
         assertThat(rest(quiet)).isEmpty();
-        assertThat(log.peek()).isEqualTo("127.0.0.1 was cut off: too slow");
+        assertThat(log.peek()).isEqualTo("127.0.0.1 was disconnected: too slow");
     }
 
     @Test
@@ -143,7 +143,7 @@ class HttpPortTest {
         }
 
         assertThat(log.take())
-                .startsWith("127.0.0.1 broke off while it was answered: ")
+                .startsWith("127.0.0.1 disconnected during the response: ")
                 .hasLineCount(1);
         assertThat(get("/livez")).endsWith("alive");
         assertThat(log).isEmpty();
@@ -154,7 +154,7 @@ class HttpPortTest {
         slowPage.completeExceptionally(new IllegalStateException("broken"));
 
         assertThat(get("/slow")).startsWith("HTTP/1.1 500");
-        assertThat(log.take()).contains("/slow could not be made", "broken");
+        assertThat(log.take()).contains("/slow could not be generated", "broken");
     }
 
     @Test

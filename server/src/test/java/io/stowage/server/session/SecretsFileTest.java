@@ -167,14 +167,14 @@ class SecretsFileTest {
         write(SECRET + "=OPERATOR");
 
         assertThatThrownBy(() -> SecretsFile.read(file))
-                .hasMessageContaining("line 1: no role stands before the '='; the roles are")
+                .hasMessageContaining("line 1: expected a role before the '='; the roles are")
                 .hasMessageNotContaining(SECRET);
     }
 
     @Test
     void shouldRefuseAFileThatIsSomethingElse() throws IOException {
         write("OPERATOR=" + SECRET + "\n" + "#".repeat(TextReader.MAX_CHARACTERS));
-        assertRefused("cannot read the secrets file " + file + ": it is larger than 1 MiB, which no such file is");
+        assertRefused("cannot read the secrets file " + file + ": it exceeds the limit of 1 MiB");
     }
 
     private void write(final String text) throws IOException {

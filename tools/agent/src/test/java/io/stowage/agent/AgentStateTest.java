@@ -61,6 +61,6 @@ class AgentStateTest {
 
         assertThatThrownBy(() -> AgentState.load(directory))
                 .isInstanceOf(AgentException.class)
-                .hasMessageContaining("it is larger than 1 MiB");
+                .hasMessageContaining("it exceeds the limit of 1 MiB");
     }
 }

@@ -34,7 +34,7 @@ record PlanPage(Understood understood, List<PoolFigures> today) implements Page 
     @Override
     public String text(final Look look) {
         final int width = width(look);
-        final List<String> lines = new ArrayList<>(List.of("Understood"));
+        final List<String> lines = new ArrayList<>(List.of("Input"));
         lines.addAll(understood.lines(width));
         lines.add("");
         lines.add("Today" + understood.caveat());

@@ -65,7 +65,7 @@ public record Understood(
                 + " at most and a rebuild to " + limit(sandbox, ConfigKey.HEADROOM_PROTECT_PPM)
                 + ", and new data leaves space to rebuild the largest " + words.disk()
                 + " where it can be rebuilt. It counts in pieces of "
-                + Text.bytes(Setting.EXTENT_BYTES.defaultValue()) + ", so a smaller gap is none.");
+                + Text.bytes(Setting.EXTENT_BYTES.defaultValue()) + ", so smaller gaps are unusable.");
         return new Understood(
                 inventory.system(),
                 inventory.nodes().size(),

@@ -55,7 +55,7 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
             lines.addAll(new OutcomeWords(understood, forecast).lines(pool, width));
         }
         lines.add("");
-        lines.add("Understood");
+        lines.add("Input");
         lines.addAll(understood.lines(width));
         return String.join("\n", lines);
     }

@@ -141,7 +141,9 @@ public final class CapabilityCommand extends Group {
         @Override
         protected int run(final BlockingOperator operator) {
             return hold(
-                    operator, false, "it is enabled as soon as all have it; from then on whoever lacks it is refused");
+                    operator,
+                    false,
+                    "it is enabled as soon as all have it; from then on clients without it are refused");
         }
     }
 

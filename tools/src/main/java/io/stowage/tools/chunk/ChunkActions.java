@@ -257,7 +257,8 @@ final class ChunkActions {
         @Override
         int act(final BlockingOperator operator) {
             warnOf(PoolWithout.warnings(operator, chunk()));
-            confirmation.require("Forget " + label() + (removeNode ? " and its node if it was the last" : "") + "?");
+            confirmation.require(
+                    "Unregister " + label() + (removeNode ? " and its node if it was the last" : "") + "?");
             return tell(
                     operator.command(() -> operator.client().completeRemoval(chunk(), removeNode)),
                     "chunk " + chunk() + " is removed",

@@ -81,7 +81,7 @@ final class ClusterUp implements Runnable {
                     processes.add(start(member, directories));
                 }
                 supervise(running, processes, directories);
-                say(Invocation.of(spec).terminal(), "the members stop");
+                say(Invocation.of(spec).terminal(), "stopping the members");
             } finally {
                 // All at once: a member that is left alone would wait for the others.
                 processes.forEach(MemberProcess::terminate);

@@ -63,14 +63,14 @@ record DemoReport(
                 + (overcommitted == 0
                         ? "no chunk was ever seen above its limit"
                         : overcommitted + " CHUNKS WERE OVERCOMMITTED")
-                + " (" + checks + " looks at all of them)\n"
+                + " (" + checks + " checks of all chunks)\n"
                 + "never under     "
                 + (underCounted == 0
-                        ? "no chunk was ever seen below the truth"
+                        ? "no chunk was ever counted below its actual usage"
                         : underCounted + " CHUNKS WERE UNDER-COUNTED")
                 + "\n"
                 + "at the end      "
-                + (difference.isEmpty() ? "the server's view equals the truth, byte for byte" : difference)
+                + (difference.isEmpty() ? "the server's view equals the actual usage, byte for byte" : difference)
                 + "\n"
                 + "journal         " + Text.count(commands) + " commands, " + Text.bytes(journalBytes) + "\n"
                 + "state hash      " + HexFormat.of().toHexDigits(stateHash) + "; the replay of the journal "

@@ -28,7 +28,7 @@ final class Oracle {
         headroomPpm = operator.config().stream()
                 .filter(row -> row.key() == ConfigKey.HEADROOM_NEW_PPM)
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the server does not tell its headroom"))
+                .orElseThrow(() -> new IllegalStateException("the server does not report its headroom"))
                 .value();
     }
 
@@ -80,9 +80,9 @@ final class Oracle {
                     || row.thinUsed() != tier.thinWrittenBytes()
                     || row.thinNominal() != tier.thinNominalBytes()) {
                 return "chunk " + row.chunk() + ' ' + row.tier() + ": the server counts thick " + row.thick()
-                        + ", thin used " + row.thinUsed() + ", thin nominal " + row.thinNominal() + ", on its way "
-                        + pending + "; the truth is thick " + tier.thickBytes() + ", thin used "
-                        + tier.thinWrittenBytes() + ", thin nominal " + tier.thinNominalBytes() + ", on its way 0";
+                        + ", thin used " + row.thinUsed() + ", thin nominal " + row.thinNominal() + ", pending "
+                        + pending + "; the actual usage is thick " + tier.thickBytes() + ", thin used "
+                        + tier.thinWrittenBytes() + ", thin nominal " + tier.thinNominalBytes() + ", pending 0";
             }
         }
         final long offered = truth.all().stream()

@@ -121,7 +121,7 @@ final class DumpJournal implements Runnable {
             // Lines that are printed tell by themselves how far it is.
             if (++looked % PROGRESS_INTERVAL == 0 && printed == 0) {
                 progress.sayIfDue(
-                        () -> "looked at " + Text.count(looked) + " commands, position " + Text.count(position));
+                        () -> "scanned " + Text.count(looked) + " commands, position " + Text.count(position));
             }
         }
     }

@@ -31,7 +31,7 @@ final class ExportSnapshot implements Runnable {
     @Override
     public void run() {
         if (Files.exists(out)) {
-            throw new ToolException(out + " is there already; choose another name with --out, or remove it");
+            throw new ToolException(out + " already exists; choose another name with --out, or remove it");
         }
         try (ReplayedState state = replay.rebuild(source, true)) {
             final SnapshotFile file = SnapshotStore.publish(state.engine(), out);

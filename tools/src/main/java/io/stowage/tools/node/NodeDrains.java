@@ -85,7 +85,7 @@ final class NodeDrains {
         int act(final BlockingOperator operator, final Fleet fleet, final NodeRow node, final List<ChunkRow> chunks) {
             final int id = node.node();
             final String question =
-                    "Forget " + label(node) + (chunks.isEmpty() ? "" : " with " + Drain.names(chunks)) + '?';
+                    "Unregister " + label(node) + (chunks.isEmpty() ? "" : " with " + Drain.names(chunks)) + '?';
             return drain(operator, fleet, chunks, question, drain -> forget(operator, fleet, id, chunks, drain));
         }
 
@@ -130,8 +130,9 @@ final class NodeDrains {
             final List<ChunkRow> staying = chunks.subList(old.size(), chunks.size());
             final String kept = "chunks that joined later are assumed to be the new machine's, and are kept: "
                     + Drain.names(staying);
-            final String question = "Replace " + label(node) + (old.isEmpty() ? "" : ", and forget " + Drain.names(old))
-                    + (staying.isEmpty() ? "" : " (" + kept + ')') + '?';
+            final String question =
+                    "Replace " + label(node) + (old.isEmpty() ? "" : ", and unregister " + Drain.names(old))
+                            + (staying.isEmpty() ? "" : " (" + kept + ')') + '?';
             final String done = staying.isEmpty()
                     ? "node " + id + " has no chunks left: switch off the old machine, and start the new one at "
                             + node.dataIp() + " with empty disks"

@@ -29,7 +29,7 @@ final class AdviceText {
             if (!each.cost().isEmpty()) {
                 lines.add(Text.wrap(lead("", "  costs"), each.cost(), width));
             }
-            each.remedy().forEach(step -> lines.add(lead("", "  mend") + step));
+            each.remedy().forEach(step -> lines.add(lead("", "  fix") + step));
         }
         return String.join("\n", lines);
     }

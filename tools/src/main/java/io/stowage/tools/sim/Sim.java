@@ -230,7 +230,7 @@ public final class Sim implements Callable<Integer> {
 
     private void checkDisks() {
         if (safety) {
-            throw wrong("--disks and --safety are different kinds of history; leave one out");
+            throw wrong("--disks and --safety are different kinds of simulation; leave one out");
         }
         refuseWith("--disks", List.of("--mutations", "--fault", "--mistake", "--ems"));
         if (steps > DiskSimulation.STEPS_MAX || chunks > DiskSimulation.CHUNKS_MAX) {
@@ -256,7 +256,7 @@ public final class Sim implements Callable<Integer> {
     private void refuseWith(final String kind, final List<String> options) {
         for (final String option : options) {
             if (isGiven(option)) {
-                throw wrong(option + " is for histories of space; leave it out, or " + kind);
+                throw wrong(option + " applies only to the space simulation; leave it out, or " + kind);
             }
         }
     }

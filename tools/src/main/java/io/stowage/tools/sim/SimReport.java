@@ -66,7 +66,7 @@ final class SimReport {
             terminal.line("state hash " + HexFormat.of().toHexDigits(result.stateHash()));
             terminal.line(
                     result.violations().isEmpty()
-                            ? "seed " + seed + ", " + Text.count(result.steps(), "step") + ": every law holds"
+                            ? "seed " + seed + ", " + Text.count(result.steps(), "step") + ": all invariants hold"
                             : failure(result));
             shrunk(List.of(result)).ifPresent(small -> print(terminal, small));
         }
@@ -144,7 +144,7 @@ final class SimReport {
                 + Text.duration(Math.round(seconds * MS_PER_SECOND)) + ", " + rate(totals, seconds) + ": ";
         final List<SimulationResult> failures = totals.failures();
         return failures.isEmpty()
-                ? tried + "every law holds"
+                ? tried + "all invariants hold"
                 : tried + Text.count(failures.size(), "failure") + ", the first: " + failure(failures.getFirst());
     }
 
@@ -153,7 +153,7 @@ final class SimReport {
     }
 
     private static String failure(final SimulationResult result) {
-        return "seed " + result.seed() + " BREAKS A LAW at " + String.join("; ", result.violations());
+        return "seed " + result.seed() + " VIOLATES AN INVARIANT at " + String.join("; ", result.violations());
     }
 
     private static Map<String, @Nullable Object> jsonOf(final SimulationResult result) {

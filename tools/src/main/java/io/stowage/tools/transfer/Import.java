@@ -64,7 +64,7 @@ public final class Import implements Runnable {
     @Mixin
     private DataDirectory directory = new DataDirectory();
 
-    @Parameters(paramLabel = "FILE", description = "The lines.")
+    @Parameters(paramLabel = "FILE", description = "File of JSON lines.")
     private Path file = Path.of("");
 
     @Option(

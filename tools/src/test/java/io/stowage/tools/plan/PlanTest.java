@@ -35,7 +35,7 @@ class PlanTest {
                 table("node,rack,size,used", "a,1,10TiB,20%", "b,2,10TiB,20%", "c,3,10TiB,20%", "d,4,10TiB,30%");
 
         assertThat(Cli.run("plan", "--of", file).text())
-                .startsWith("Understood\n  CSV: 4 nodes in 4 racks, 4 disks, 40 TiB (44.0 TB), 9 TiB used\n")
+                .startsWith("Input\n  CSV: 4 nodes in 4 racks, 4 disks, 40 TiB (44.0 TB), 9 TiB used\n")
                 .containsSubsequence(
                         "3 replicas are assumed",
                         "new data fills each disk to 95.0 % at most",

@@ -37,27 +37,27 @@ final class AdvisorTest {
                         advice for a server with stowage.conf
                          change   governor       powersave on CPU 0-7
                                     costs        after a quiet moment, requests are served at a low clock rate
-                                    mend         cpupower -c 0-7 frequency-set -g performance
+                                    fix          cpupower -c 0-7 frequency-set -g performance
                          change   C-states       CPU 0-7 may sleep as deep as C6
                                     costs        a request that finds the CPU asleep waits up to 133 us
-                                    mend         cpupower -c 0-7 idle-set -D 11
+                                    fix          cpupower -c 0-7 idle-set -D 11
                          change   shared cores   the loop is not pinned to a CPU
                                     costs        requests wait while another thread has the core, for milliseconds at a time
-                                    mend         server.cpus = "5" in stowage.conf
-                                    mend         isolcpus=1,5 on the kernel's command line, and reboot
+                                    fix          server.cpus = "5" in stowage.conf
+                                    fix          isolcpus=1,5 on the kernel's command line, and reboot
                          change   NUMA node      eth0 is on node 0, but the loop may run on CPU 2-3,6-7 of another
                                     costs        each request and each reply crosses the link between the processors
-                                    mend         server.cpus = "5" in stowage.conf
+                                    fix          server.cpus = "5" in stowage.conf
                          change   rmem_max       212,992, and should be 4,194,304
                                     costs        a burst overflows the socket, and each lost datagram must be sent again
-                                    mend         sysctl -w net.core.rmem_max=4194304
+                                    fix          sysctl -w net.core.rmem_max=4194304
                          change   max_map_count  65,530, and should be 84,096
                                     costs        the server runs out of mappings before it has 20,000 sessions
                                                  (session.max-sessions)
-                                    mend         sysctl -w vm.max_map_count=84096
+                                    fix          sysctl -w vm.max_map_count=84096
                          change   huge pages     transparent: always
                                     costs        the loop stalls while the kernel clears or merges a huge page
-                                    mend         echo madvise > /sys/kernel/mm/transparent_hugepage/enabled
+                                    fix          echo madvise > /sys/kernel/mm/transparent_hugepage/enabled
                         """);
     }
 

@@ -9,7 +9,7 @@ import java.util.SequencedMap;
 /** A cluster at one moment: its settings, and all registered chunks by their ids. */
 public record Cluster(Settings settings, SequencedMap<Integer, Chunk> chunks) {
     public Chunk chunk(final int id) {
-        return Objects.requireNonNull(chunks.get(id), () -> "nobody knows chunk " + id);
+        return Objects.requireNonNull(chunks.get(id), () -> "unknown chunk " + id);
     }
 
     /** The chunks of a pool, whatever their state. */

@@ -16,7 +16,7 @@ public record Settings(Map<ConfigKey, Long> values) {
     public long value(final ConfigKey key) {
         final Long value = values.get(key);
         if (value == null) {
-            throw new IllegalStateException("the model was not told the setting " + key);
+            throw new IllegalStateException("the model has no value for the setting " + key);
         }
         return value;
     }

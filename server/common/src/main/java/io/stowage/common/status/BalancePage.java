@@ -70,7 +70,7 @@ public final class BalancePage {
         lines.gap()
                 .add("pool", fleet.poolName(row.pool()) + ", " + row.tier() + " tier")
                 .add("state", row.state() + ": " + MoveWords.why(row))
-                .add("helps", MoveWords.remedy(row.state()));
+                .add("remedy", MoveWords.remedy(row.state()));
     }
 
     public static Map<String, @Nullable Object> json(final Fleet fleet, final BalanceRow row) {

@@ -73,7 +73,7 @@ public final class Holdouts {
     public void addTo(final Lines lines) {
         lines.add("waits for", isEmpty() ? "" : text())
                 .add(
-                        "helps",
+                        "remedy",
                         blockers()
                                 .sorted(Comparator.comparing(Blocker::cause))
                                 .map(Holdouts::remedy)

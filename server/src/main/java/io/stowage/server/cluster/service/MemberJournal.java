@@ -279,7 +279,7 @@ public final class MemberJournal implements AutoCloseable {
         isBatchOpen = false;
         isSuspended = true;
         nextSpaceCheckNs = System.nanoTime() + RETRY_INTERVAL_NS;
-        LOGGER.warn("this member stops writing its journal until the disk can take it again: {}", why.getMessage());
+        LOGGER.warn("this member stops writing its journal until the disk is usable again: {}", why.getMessage());
         errorHandler.onError(why);
         try {
             setAside();

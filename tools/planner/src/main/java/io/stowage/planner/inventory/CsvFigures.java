@@ -70,7 +70,7 @@ final class CsvFigures {
         }
         final String count = Findings.key(header.cell(row, CsvColumn.DISKS)).replaceFirst("[.,]0{1,2}$", "");
         if (!count.matches("\\d{1,6}")) {
-            throw fault(row, CsvColumn.DISKS, "is no number of disks");
+            throw fault(row, CsvColumn.DISKS, "is not a number of disks");
         }
         return Integer.parseInt(count);
     }
@@ -115,7 +115,7 @@ final class CsvFigures {
                     column,
                     column == header.size()
                             ? "is not " + Quantity.SIZE.form()
-                            : "is no size or share; write it like 1.5 TiB or 61%");
+                            : "is not a size or a percentage; write it like 1.5 TiB or 61%");
         }
         final String own = figure.group(2);
         // French has octets for bytes.

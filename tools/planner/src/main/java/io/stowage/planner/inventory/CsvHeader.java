@@ -40,7 +40,7 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
                         .map(row -> new CsvHeader(row, (char) (int) separator, Map.of())))
                 .reduce((first, other) -> better.compare(other, first) > 0 ? other : first)
                 .orElseThrow(() -> file.fault(
-                        "it is no inventory of Ceph, Ozone, HDFS, LINSTOR or SeaweedFS, and no table with commas,"
+                        "it is not an inventory of Ceph, Ozone, HDFS, LINSTOR or SeaweedFS, and not a table with commas,"
                                 + " semicolons or tabs; 'stowage plan --help' names what to save"));
         final CsvHeader header = new CsvHeader(best.withUnits(file), best.separator, best.indexes(file, told));
         header.check(file, told);

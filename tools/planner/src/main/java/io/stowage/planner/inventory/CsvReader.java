@@ -238,7 +238,7 @@ final class CsvReader implements SystemReader {
                     .orElseThrow(() -> figures.fault(
                             row,
                             CsvColumn.STATE,
-                            "is no state; write up, maintenance, draining, down or out,"
+                            "is not a state; write up, maintenance, draining, down or out,"
                                     + " or take all as up by --column state=none"));
         }
 

@@ -92,7 +92,7 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
             throw new ToolException(name + ": it is empty");
         }
         if (text.indexOf(0) >= 0) {
-            throw new ToolException(name + ": it is no text; save it as UTF-8");
+            throw new ToolException(name + ": it is not text; save it as UTF-8");
         }
         final InventoryFile file = new InventoryFile(name, text, documents(name, text));
         if (file.json.isEmpty() && text.chars().filter(c -> c == '\n').count() > MAX_LINES) {
@@ -104,7 +104,7 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
     private static String textOf(final String name, final Path path, final Reader standardInput, final int limit) {
         if (PACKED.matcher(name).matches()) {
             throw new ToolException(
-                    name + ": it is no text; unpack an archive, and save a spreadsheet as CSV in UTF-8");
+                    name + ": it is not text; unpack an archive, and save a spreadsheet as CSV in UTF-8");
         }
         try {
             if (path.equals(STANDARD_INPUT)) {

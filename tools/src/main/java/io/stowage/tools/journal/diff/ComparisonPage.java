@@ -62,7 +62,7 @@ record ComparisonPage(boolean differs, Map<String, @Nullable Object> json, Strin
         }
 
         private String longer(final Path which, final long position, final Path shorter) {
-            return which + " goes on to position " + Text.count(position) + ", " + shorter + " does not";
+            return which + " continues to position " + Text.count(position) + ", " + shorter + " does not";
         }
 
         ComparisonPage entriesDiffer(final JournalEntry mine, final JournalEntry theirs) {

@@ -109,7 +109,7 @@ public final class DiffJournal implements Callable<Integer> {
         try (ReplayedState state = ReplayedState.at(directory, source.limits(), begin, true, source.terminal())) {
             final Engine engine = state.engine();
             if (!to.covers(engine.position(), engine.timestampMs())) {
-                throw new ToolException("TO lies before FROM, which is the state at position "
+                throw new ToolException("TO is before FROM, which is the state at position "
                         + Text.count(engine.position()) + "; name the earlier one first");
             }
             final StateDifference.Point before = StateDifference.Point.of(engine);

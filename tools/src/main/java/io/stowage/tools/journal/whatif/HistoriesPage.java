@@ -284,12 +284,11 @@ final class HistoriesPage implements Page {
                     + " of the same settings in the history skipped: --set applies to the end");
         }
         if (partners.missing().segments() > 0) {
-            notes.add(partners.missing().text()
-                    + " of the history are nowhere in the other one: they were refused there");
+            notes.add(partners.missing().text() + " exist only in the recorded history: the what-if run refused them");
         }
         if (partners.extra().segments() > 0) {
             notes.add(
-                    partners.extra().text() + " are in the other history only, where they were granted and the history"
+                    partners.extra().text() + " exist only in the what-if run, where they were granted and the history"
                             + " was refused"
                             + (keepsExtra
                                     ? "; they are kept to the end, and counted each time that a client asked again."

@@ -156,7 +156,7 @@ final class Translator {
                 reports.remove(removed);
                 yield List.of(frame);
             }
-            default -> throw new IllegalStateException("template " + templateId + " tells nothing of segments");
+            default -> throw new IllegalStateException("template " + templateId + " does not describe segments");
         };
     }
 

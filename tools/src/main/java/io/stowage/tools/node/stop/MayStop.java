@@ -166,7 +166,7 @@ public final class MayStop extends ClientCommand {
             case NO ->
                 lines.add("no", "data cannot be read without " + names)
                         .add("because", report.reasons())
-                        .add("helps", "stop fewer nodes, or " + drain);
+                        .add("remedy", "stop fewer nodes, or " + drain);
             case NOT_KNOWN ->
                 lines.add("not known", "whether all data stays readable without " + names)
                         .add("because", report.reasons())
@@ -178,7 +178,7 @@ public final class MayStop extends ClientCommand {
                                                 + Lines.some(report.toAsk().stream()
                                                         .map(Integer::toUnsignedString)
                                                         .toList()))
-                        .add("helps", "stop one node at a time while 'stowage health' finds nothing, or " + drain);
+                        .add("remedy", "stop one node at a time while 'stowage health' finds nothing, or " + drain);
         }
         return lines.add("caution", report.cautions());
     }
