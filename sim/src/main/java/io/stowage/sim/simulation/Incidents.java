@@ -54,7 +54,12 @@ final class Incidents {
             case 5 -> run("disk shrunk", () -> shrinkDisk(chunk.id()));
             case 6 -> run("segment wiped during a stop check", () -> stopSpareNodes(StopMode.CHECK));
             case 7 -> run("segment moved during a hold", () -> stopSpareNodes(StopMode.HOLD));
-            default -> run("server paused", this::pauseServer);
+            default -> {
+                if (seed % 4 == 0) {
+                    run("hold abandoned", () -> abandonHold(chunk.id()));
+                }
+                run("server paused", this::pauseServer);
+            }
         }
     }
 
@@ -173,9 +178,15 @@ final class Incidents {
         }
     }
 
+    /** The operator dies before the answer. */
+    private void abandonHold(final int chunk) {
+        operator.request(StopMode.HOLD, 2 * StopLaw.UNCONFIRMED_MS, List.of(chunk));
+        simulation.pass(StopLaw.UNCONFIRMED_MS + REPORT_MS, false);
+    }
+
     private void keepRequesting(final StopMode mode, final List<Integer> chunks) {
         for (long ms = 0; ms < REPORT_MS + 1_000; ms += 100) {
-            operator.request(mode, chunks);
+            operator.request(mode, 2 * REPORT_MS, chunks);
             simulation.pass(100, false);
         }
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** S14: no stop check says yes wrongly, at most one yes is held, a held yes stays true, and a hold leaves no maintenance behind. */
 final class StopLaw {
     /** After this time without a request, a hold that got no yes is undone. */
-    private static final long UNCONFIRMED_MS = 35_000;
+    static final long UNCONFIRMED_MS = 35_000;
 
     /** What has expired ends with the next tick. */
     private static final long TICK_MS = 700;

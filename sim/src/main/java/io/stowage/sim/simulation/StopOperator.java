@@ -82,9 +82,9 @@ final class StopOperator {
     }
 
     /** Sends or repeats a request for the nodes of some chunks. */
-    void request(final StopMode mode, final List<Integer> chunks) {
+    void request(final StopMode mode, final long durationMs, final List<Integer> chunks) {
         final List<Integer> nodes = chunks.stream().map(fleet::nodeOf).toList();
-        send(new StopRequest(owner, mode, 6_000, "operator", 0, nodes), new TreeSet<>(nodes));
+        send(new StopRequest(owner, mode, durationMs, "operator", 0, nodes), new TreeSet<>(nodes));
     }
 
     private StopRequest anyRequest() {

@@ -80,8 +80,8 @@ class SafetySimulationTest {
 
     @ParameterizedTest(name = "seed {0}: {4}")
     @CsvSource({
-        "23, 800, 18, 3, a table exception aborted the poll while an allocation was overdue",
-        "26, 800, 18, 3, a table exception aborted the poll while an allocation was overdue",
+        "623, 200, 12, 2, a table exception aborted the poll while an allocation was overdue",
+        "29, 200, 12, 2, no finding although the policy of every extent failed",
         "500, 200, 12, 2, a pin waits because critical hosts would lower its spread",
     })
     void shouldKeepTheLawsInHistoriesThatOnceFailed(
