@@ -13,8 +13,9 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last known address of each host name. Look-ups run in the background, and one that fails or hangs leaves the address in place, so a
- * failover needs no DNS. Only the first look-up of a name is ever waited for. Thread-safe.
+ * Caches the last known address of each host name. Look-ups run in the background, and one that fails or hangs leaves
+ * the cached address in place, so a failover needs no DNS. Callers only ever wait for the first look-up of a name.
+ * Thread-safe.
  *
  * <p>The SDK and its embedded media drivers use {@link #shared()}. For a media driver of your own, pass that to
  * {@code MediaDriver.Context.nameResolver}.
@@ -123,11 +124,12 @@ public final class AddressCache implements NameResolverAgent {
     }
 
     /**
-     * Returns the last known address, and refreshes it in the background.
+     * Returns the last known address of a host, and refreshes it in the background.
      *
-     * @param host      a name or a literal address.
-     * @param timeoutNs if no address is known, the name's first look-up is waited for until it has run this long.
-     * @return null if none is known.
+     * @param host a name or a literal address.
+     * @param timeoutNs how long to wait for the name's first look-up if no address is known, in nanoseconds from the
+     *     start of that look-up.
+     * @return the address, or null if none is known.
      */
     public @Nullable InetAddress address(final String host, final long timeoutNs) {
         if (Lookup.isAddress(host)) {
@@ -141,11 +143,12 @@ public final class AddressCache implements NameResolverAgent {
     }
 
     /**
-     * Like {@link #address}, with a port and without a timeout.
+     * Returns the last known address of a host, combined with a port. Like {@link #address}, but waits for the first
+     * look-up without a timeout.
      *
      * @param host a name or a literal address.
-     * @param port of the result.
-     * @return unresolved if no address is known.
+     * @param port the port of the result.
+     * @return the socket address, which is unresolved if no address is known.
      */
     public InetSocketAddress socketAddress(final String host, final int port) {
         return socketAddress(host, address(host, Long.MAX_VALUE), port);
@@ -156,7 +159,10 @@ public final class AddressCache implements NameResolverAgent {
         return address == null ? InetSocketAddress.createUnresolved(host, port) : new InetSocketAddress(address, port);
     }
 
-    /** Never blocks: complete if an address is known, and otherwise when the current look-up ends. */
+    /**
+     * Resolves a host without blocking. The future is already complete if an address is cached, and otherwise completes
+     * when the current look-up ends.
+     */
     CompletableFuture<InetSocketAddress> socketAddressAsync(final String host, final int port) {
         final InetAddress known = address(host, 0);
         if (known != null) {
@@ -167,10 +173,10 @@ public final class AddressCache implements NameResolverAgent {
     }
 
     /**
-     * Supplies an address from an earlier run. It is used until a look-up succeeds.
+     * Supplies an address stored by an earlier run. It is used until a look-up succeeds.
      *
-     * @param host   a name.
-     * @param stored its address then.
+     * @param host the host name.
+     * @param stored the address that the host had in that run.
      */
     public void seed(final String host, final InetAddress stored) {
         refreshed(host).seed(stored);
@@ -192,7 +198,10 @@ public final class AddressCache implements NameResolverAgent {
         return address(name, Long.MAX_VALUE);
     }
 
-    /** Called by a media driver. Keeps unused names current, so that a failover finds a member that moved long ago. */
+    /**
+     * Refreshes all cached names every ten seconds; called by a media driver. This keeps unused names current, so that
+     * a failover finds a member whose address changed long ago.
+     */
     @Override
     public int doWork() {
         final long nowNs = clock.nanoTime();

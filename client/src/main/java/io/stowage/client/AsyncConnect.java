@@ -5,9 +5,9 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a session step by step: {@link #poll} it until it gives a {@link StowageClient} or throws. Never blocks.
+ * A non-blocking attempt to open a session. Call {@link #poll} until it returns a {@link StowageClient} or throws.
  *
- * <p>Not thread-safe. Close it to give up.
+ * <p>Not thread-safe. Close it to cancel the attempt.
  */
 public final class AsyncConnect implements AutoCloseable {
     private final SessionContext context;
@@ -32,20 +32,16 @@ public final class AsyncConnect implements AutoCloseable {
         }
     }
 
-    /**
-     * The step that is due.
-     *
-     * @return state.
-     */
+    /** {@return the current step of the connection attempt} */
     public ConnectState state() {
         return connect.state();
     }
 
     /**
-     * Does what can be done now.
+     * Advances the connection attempt without blocking.
      *
-     * @return the session once it is open, else null.
-     * @throws StowageException when it was refused or not opened in time; everything is closed then.
+     * @return the session once it is open, otherwise null.
+     * @throws StowageException if the session is refused or the attempt times out; all its resources are then closed.
      */
     public @Nullable StowageClient poll() {
         if (hasEnded()) {
@@ -61,7 +57,7 @@ public final class AsyncConnect implements AutoCloseable {
         }
     }
 
-    /** Whatever fails because the Aeron client is closed is told as that. */
+    /** Polls the transport once. If the Aeron client is closed, reports that instead of the failure that it caused. */
     private @Nullable Transport step() {
         restartProbe.onRequest();
         if (restartProbe.takeTurn(context.nanoClock().nanoTime())) {
@@ -80,7 +76,9 @@ public final class AsyncConnect implements AutoCloseable {
         throw new StowageException("no session on " + context.channel() + ": " + context.closedAeronText());
     }
 
-    /** Gives up: closes what was opened, unless a session was handed over. Idempotent. */
+    /**
+     * Cancels the attempt and closes its resources. Does nothing once {@link #poll} has returned a session. Idempotent.
+     */
     @Override
     public void close() {
         if (!hasEnded()) {

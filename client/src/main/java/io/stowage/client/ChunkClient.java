@@ -99,7 +99,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
         return new ChunkClient(context, registration, known, session, deadline);
     }
 
-    /** Keeps the chunk's id where its data is, before the first keepalive under that id. */
+    /** Stores the chunk's id in its data directory, before the first keepalive is sent under that id. */
     private void remember() {
         final ChunkIdentity now = new ChunkIdentity(clusterId, chunk(), registration.ip(), registration.port());
         if (directory == null || chunk() == 0 || now.equals(known)) {
@@ -238,7 +238,8 @@ public final class ChunkClient implements Agent, AutoCloseable {
         @Override
         public void onLeaderChange(final StowageClient session) {
             listener.onLeaderChange(session.leaderMember());
-            // A chunk that has just got its id opens another session anyway: this one does not speak for it.
+            // A chunk that has just received its id opens a new session anyway, because this one is not authenticated
+            // for that id.
             if (protocol.state() != ChunkState.REOPEN) {
                 protocol.onDisconnected();
                 protocol.onConnected(session);

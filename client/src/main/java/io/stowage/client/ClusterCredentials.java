@@ -5,8 +5,8 @@ import io.stowage.codecs.Role;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Who calls, as a cluster is told it: the frames of {@link Handshake} travel as Aeron Cluster's credentials and challenges. Only the
- * proof is sent, never the secret.
+ * Authenticates a client to a cluster, by sending the frames of {@link Handshake} as Aeron Cluster credentials and
+ * challenge responses. Only a proof of the secret is sent, never the secret itself.
  */
 public final class ClusterCredentials implements CredentialsSupplier {
     private static final String NO_RESPONSE_CHANNEL = "";
@@ -21,22 +21,23 @@ public final class ClusterCredentials implements CredentialsSupplier {
     }
 
     /**
-     * Credentials of an operator who speaks to the members by Aeron's own means, as a backup does, and opens no session.
+     * Creates operator credentials for a tool that uses Aeron Cluster directly and opens no Stowage session, such as a
+     * backup.
      *
-     * @param secret of the role; empty where the cluster asks for none.
-     * @return for one thread.
+     * @param secret the operator role's secret; empty if the cluster requires none.
+     * @return the credentials, which are not thread-safe.
      */
     public static CredentialsSupplier ofOperator(final byte[] secret) {
         final SessionContext context = new SessionContext().role(Role.OPERATOR).secret(secret);
         return new ClusterCredentials(new Handshake(context, context.newIdentity()));
     }
 
-    /** Whether the leader asked for a proof. */
+    /** Returns whether the leader has answered the latest connect request with an authentication challenge. */
     boolean isChallenged() {
         return isChallenged;
     }
 
-    /** How often a member was reached and asked. */
+    /** Returns the number of connect requests made so far, one for each time that a member was reached. */
     int requests() {
         return requests;
     }

@@ -9,8 +9,9 @@ import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
 
 /**
- * What comes back from a cluster. Frames go to whoever polls; where nobody does, or where another leader has just taken over and
- * is not known yet, they stay and come again.
+ * Receives a cluster's messages and passes them to the handler given to {@link #poll}. Outside a poll, or while a
+ * leader change has not been consumed by {@link #takeLeaderChange}, messages stay in the stream and are delivered
+ * later.
  */
 final class ClusterEgress implements ControlledEgressListener {
     private static final ControlledFragmentHandler NOBODY = (buffer, offset, length, header) -> Action.ABORT;
@@ -19,7 +20,7 @@ final class ClusterEgress implements ControlledEgressListener {
     private boolean leaderChanged;
     private String closeDetail = "";
 
-    /** Polls a session; its frames go to the given handler. */
+    /** Polls a session and passes its frames to the handler. */
     int poll(final AeronCluster session, final ControlledFragmentHandler handler) {
         frames = handler;
         final int work = session.controlledPollEgress();
@@ -27,14 +28,14 @@ final class ClusterEgress implements ControlledEgressListener {
         return work;
     }
 
-    /** Whether another leader took over since this was asked last. */
+    /** Returns whether the leader has changed since the last call. */
     boolean takeLeaderChange() {
         final boolean changed = leaderChanged;
         leaderChanged = false;
         return changed;
     }
 
-    /** What the cluster said when it closed the session; empty if it said nothing. */
+    /** Returns the reason that the cluster gave for closing the session, or an empty string if it gave none. */
     String closeDetail() {
         return closeDetail;
     }

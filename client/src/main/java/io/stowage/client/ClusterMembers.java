@@ -6,24 +6,25 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The members of a cluster as a connection string names them: {@code cluster:0=host0:5710,1=host1:5710,2=host2:5710}. Host names
- * are looked up by the media driver, again and again, so that a member may move to another machine.
+ * The members of a cluster, parsed from a connection string such as
+ * {@code cluster:0=host0:5710,1=host1:5710,2=host2:5710}. The media driver resolves host names repeatedly, so a member
+ * may move to another machine.
  *
- * @param members in the order told; at least one.
+ * @param members the members in the order given; at least one.
  */
 record ClusterMembers(List<Member> members) {
-    /** What a connection string of a cluster begins with. */
+    /** The prefix of a cluster's connection string. */
     static final String PREFIX = "cluster:";
 
-    /** How a connection string looks, for messages. */
+    /** A sample connection string for error messages. */
     static final String EXAMPLE = "cluster:0=host0:5710,1=host1:5710,2=host2:5710";
 
     /**
-     * Where a member takes commands.
+     * The address at which a member accepts commands.
      *
-     * @param id   number of the member in the cluster.
-     * @param host name or address; IPv6 in brackets.
-     * @param port UDP.
+     * @param id the member's id in the cluster.
+     * @param host a name or an address; IPv6 addresses are in brackets.
+     * @param port the UDP port.
      */
     record Member(int id, String host, int port) {
         String endpoint() {
@@ -31,15 +32,15 @@ record ClusterMembers(List<Member> members) {
         }
     }
 
-    /** Whether a channel means a cluster. */
+    /** Returns whether a channel starts with the cluster prefix. */
     static boolean isMeantBy(final String channel) {
         return channel.startsWith(PREFIX);
     }
 
     /**
-     * Reads a connection string.
+     * Parses a connection string.
      *
-     * @throws StowageException naming what is wrong with it.
+     * @throws StowageException if it is malformed.
      */
     static ClusterMembers parse(final String channel) {
         final List<Member> members = new ArrayList<>();
@@ -58,14 +59,16 @@ record ClusterMembers(List<Member> members) {
         return new ClusterMembers(List.copyOf(members));
     }
 
-    /** The members as Aeron Cluster wants them told. */
+    /** Returns all members in Aeron Cluster's {@code ingressEndpoints} format. */
     String ingressEndpoints() {
         return members.stream()
                 .map(member -> member.id + "=" + member.endpoint())
                 .collect(Collectors.joining(","));
     }
 
-    /** One of them alone, as Aeron Cluster wants it told; counted from 0, beyond the last from the first again. */
+    /**
+     * Returns one member in Aeron Cluster's {@code ingressEndpoints} format. The index starts at 0 and wraps around.
+     */
     String ingressEndpoint(final int index) {
         final Member member = members.get(index % members.size());
         return member.id + "=" + member.endpoint();
@@ -88,7 +91,7 @@ record ClusterMembers(List<Member> members) {
         }
     }
 
-    /** Negative if it is none. */
+    /** Parses a member id; returns a negative value if the text is not a valid id. */
     private static int id(final String text) {
         try {
             return Integer.parseInt(text);

@@ -9,10 +9,12 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session with a cluster. It outlives its leader: while there is none, frames are refused with {@link OfferCode#NOT_CONNECTED} or
- * back pressure, and once another leads, the session goes on there under the same number.
+ * The transport for a session with a cluster. The session survives a failover: while there is no leader, offers fail
+ * with {@link OfferCode#NOT_CONNECTED} or back pressure, and the session then continues with the new leader under the
+ * same id.
  *
- * <p>The new leader never reads the old one's ingress. An unanswered command may have taken effect, but not after those sent to the new leader.
+ * <p>The new leader never reads the old leader's ingress. An unanswered command may have taken effect, but never after
+ * a command sent to the new leader.
  */
 final class ClusterTransport implements Transport {
     private final SessionContext context;
@@ -52,7 +54,7 @@ final class ClusterTransport implements Transport {
     @Override
     public long offer(final DirectBuffer frame, final int offset, final int length) {
         final long result = session.offer(frame, offset, length);
-        // Between two leaders there is no publication; the session is still there.
+        // During a failover the publication is closed, but the session still exists.
         return result == Publication.CLOSED ? OfferCode.NOT_CONNECTED : result;
     }
 
@@ -66,7 +68,7 @@ final class ClusterTransport implements Transport {
             leaderChanged = true;
             greetsLeader = true;
         }
-        // A session is taken over only once something was sent to the new leader.
+        // The new leader takes over a session only after it has received a message on it.
         if (greetsLeader && keepAlive()) {
             greetsLeader = false;
             work++;

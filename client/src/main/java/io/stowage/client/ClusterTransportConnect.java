@@ -16,8 +16,9 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a session with a cluster. First with Aeron Cluster, which finds the leader and judges the credentials; then with the service
- * behind it, which is sent the connect request once more, now through the log, and answers whether it takes the session.
+ * Opens a session with a cluster in two phases. First, Aeron Cluster finds the leader and checks the credentials. Then
+ * the connect request is sent again, this time through the replicated log, and the Stowage service accepts or refuses
+ * the session.
  *
  * <pre>
  *  LeaderSearch: members tried --&gt; credentials --&gt; [challenge --&gt; proof] --&gt; session --&gt; ConnectRequest --&gt; SessionEvent
@@ -100,7 +101,7 @@ final class ClusterTransportConnect implements TransportConnect {
         }
     }
 
-    /** As soon as it is known where the members can answer. */
+    /** Starts the search for the leader once the response channel is resolved; returns null until then. */
     private @Nullable LeaderSearch startSearch() {
         final boolean isOver = deadline.isOver(context.nanoClock());
         final String responseChannel = Lookup.poll(responses);
@@ -124,7 +125,7 @@ final class ClusterTransportConnect implements TransportConnect {
             isRequested = found.offer(handshake.buffer(), 0, length) > 0;
         }
         egress.poll(found, this::onFrame);
-        // The request may have died with its leader.
+        // Resend after a leader change: the request may have been lost with the old leader.
         isRequested &= !egress.takeLeaderChange();
         final StowageException refused = handshake.refusal();
         if (refused != null) {
@@ -136,7 +137,7 @@ final class ClusterTransportConnect implements TransportConnect {
             return new ClusterTransport(context, found, egress, handshake.maxCommandLength());
         }
         if (found.isClosed()) {
-            // A leader says yes before the others have agreed, and takes it back where they elect another one.
+            // A leader accepts a session before a majority has committed it, so an election can revoke it.
             session = null;
             isRequested = false;
             asking.askAgain("the cluster closed the session before it was open"
@@ -150,7 +151,7 @@ final class ClusterTransportConnect implements TransportConnect {
         return null;
     }
 
-    /** What comes behind the verdict belongs to the session. */
+    /** Handles a handshake frame. Frames that follow the acceptance are left in the stream for the session. */
     private Action onFrame(final DirectBuffer frame, final int offset, final int length, final Header header) {
         if (isOpen) {
             return Action.ABORT;

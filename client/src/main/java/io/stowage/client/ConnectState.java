@@ -1,45 +1,46 @@
 package io.stowage.client;
 
 /**
- * Steps of {@link AsyncConnect}, in their order; any of them may end in {@link #FAILED}.
+ * The steps of an {@link AsyncConnect}, in order. Any step may lead to {@link #FAILED}.
  *
  * <pre>
  *  ADD_SUBSCRIPTION -&gt; AWAIT_SUBSCRIPTION -&gt; ADD_PUBLICATION -&gt; AWAIT_PUBLICATION -&gt; SEND_CONNECT_REQUEST
  *      -&gt; AWAIT_CHALLENGE -&gt; SEND_CHALLENGE_RESPONSE -&gt; AWAIT_SESSION_EVENT -&gt; DONE
  * </pre>
  *
- * With a cluster, a member that does not lead sends the attempt from {@link #AWAIT_CHALLENGE} back to {@link #AWAIT_PUBLICATION}, and a
- * leader that asks for no proof straight on to {@link #AWAIT_SESSION_EVENT}.
+ * With a cluster, a redirect from a follower takes the attempt from {@link #AWAIT_CHALLENGE} back to
+ * {@link #AWAIT_PUBLICATION}. If the leader requires no authentication, the attempt skips to
+ * {@link #AWAIT_SESSION_EVENT}.
  */
 public enum ConnectState {
-    /** The subscription for replies is to be asked for. */
+    /** The client is about to add the subscription for replies. */
     ADD_SUBSCRIPTION(0),
 
-    /** The media driver sets up the subscription; for UDP, it binds a port. */
+    /** Waiting for the media driver to set up the subscription and, for UDP, to bind a port. */
     AWAIT_SUBSCRIPTION(1),
 
-    /** The publication to the server is to be asked for. */
+    /** The client is about to add the publication to the server. */
     ADD_PUBLICATION(2),
 
-    /** The media driver sets up the publication, and a server is to be found at its other end. */
+    /** Waiting for the media driver to set up the publication, and for it to connect to a server. */
     AWAIT_PUBLICATION(3),
 
-    /** The connect request is to be sent. */
+    /** The client is about to send the connect request. */
     SEND_CONNECT_REQUEST(4),
 
-    /** The server opens its publication for replies and sends a challenge. */
+    /** Waiting for the server to open its publication for replies and send an authentication challenge. */
     AWAIT_CHALLENGE(5),
 
-    /** The proof is to be sent. */
+    /** The client is about to answer the challenge with a proof that it knows the secret. */
     SEND_CHALLENGE_RESPONSE(6),
 
-    /** The server checks the proof. */
+    /** Waiting for the server to accept or refuse the session. */
     AWAIT_SESSION_EVENT(7),
 
     /** The session is open. */
     DONE(8),
 
-    /** The session could not be opened; everything was closed. */
+    /** The session could not be opened, and the attempt's resources are closed. */
     FAILED(9);
 
     private final int code;
@@ -48,11 +49,7 @@ public enum ConnectState {
         this.code = code;
     }
 
-    /**
-     * Stable number of the state.
-     *
-     * @return 0 to 9.
-     */
+    /** {@return the stable numeric code of this state, from 0 to 9} */
     public int code() {
         return code;
     }

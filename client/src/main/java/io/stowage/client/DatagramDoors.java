@@ -9,20 +9,23 @@ import java.util.List;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** The ports that a chunk asks for a session: that of a server, or those of all members. Each is asked as soon as its name is known. */
+/**
+ * The UDP endpoints to which a chunk sends its connect request: that of a single server, or those of all members. Each
+ * endpoint gets the request as soon as its host name is resolved.
+ */
 final class DatagramDoors {
     private static final class Door {
         final InetSocketAddress name;
 
-        /** Set while a request waits for the address. */
+        /** The address look-up that a pending request waits for, or null if no request is pending. */
         @Nullable
         Future<InetSocketAddress> lookup;
 
-        /** Where the last request went. */
+        /** The address to which the last request was sent. */
         @Nullable
         InetSocketAddress address;
 
-        /** Why the last request did not leave. */
+        /** Why the last request could not be sent, or null if it was sent. */
         @Nullable
         String trouble;
 
@@ -41,7 +44,7 @@ final class DatagramDoors {
         return doors.size();
     }
 
-    /** Each is to get a request. */
+    /** Schedules a request to every endpoint and starts resolving its address. */
     void askAll() {
         for (final Door door : doors) {
             if (door.lookup == null) {
@@ -50,7 +53,7 @@ final class DatagramDoors {
         }
     }
 
-    /** Sends the request to those that are to get one and whose names are known; true if it left for any. */
+    /** Sends the request to each scheduled endpoint whose address is resolved. Returns true if any was sent. */
     boolean send(final DatagramChannel channel, final ByteBuffer request) {
         boolean isSent = false;
         for (final Door door : doors) {
@@ -67,7 +70,7 @@ final class DatagramDoors {
         return isSent;
     }
 
-    /** Whether a request went there. */
+    /** Returns whether a request was sent to the given address. */
     boolean isAsked(final InetSocketAddress from) {
         for (final Door door : doors) {
             final InetSocketAddress asked = door.address;
@@ -81,13 +84,13 @@ final class DatagramDoors {
         return false;
     }
 
-    /** Whether a request waits for a name server. */
+    /** Returns whether any pending request is waiting for a DNS look-up. */
     boolean awaitsNameService() {
         return doors.stream()
                 .anyMatch(door -> door.lookup != null && Lookup.needsNameService(door.name.getHostString()));
     }
 
-    /** Whether no request can be sent to any. */
+    /** Returns whether the last send failed for every endpoint. */
     boolean areAllInTrouble() {
         for (final Door door : doors) {
             if (door.trouble == null) {
@@ -97,7 +100,7 @@ final class DatagramDoors {
         return true;
     }
 
-    /** Why some cannot be asked, in brackets; empty if all can. */
+    /** Returns the send errors in parentheses, to append to a message, or an empty string if there are none. */
     String troubleText() {
         final List<String> texts = doors.stream()
                 .filter(door -> door.trouble != null)

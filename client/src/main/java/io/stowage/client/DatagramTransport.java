@@ -19,10 +19,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session of a chunk over plain datagrams. The server holds nothing for it but a row, and no stream.
+ * The transport for a chunk's session over plain UDP datagrams. It costs the server only a table row, and no Aeron
+ * stream.
  *
- * <p>The server answers every frame, and a chunk may say each twice. So a frame without an answer is sent again after a second, and once
- * more: a lost datagram does not end the session, and a server that stands still is noticed in five seconds.
+ * <p>The server answers every frame, and a chunk's frames are idempotent, so an unanswered frame is retransmitted up to
+ * twice, one second apart. A lost datagram therefore does not end the session, and an unresponsive server is detected
+ * in five seconds.
  */
 final class DatagramTransport implements Transport {
     private static final int STANDALONE = -1;
@@ -34,7 +36,10 @@ final class DatagramTransport implements Transport {
     private static final int KEEPS_SESSION_SINCE_SCHEMA = 3;
     private static final Header NO_HEADER = new Header(0, 0);
 
-    /** Room for the longest datagram, once for all sessions of a thread. Their own buffers grow with what they send and get. */
+    /**
+     * A receive buffer for the longest possible datagram, shared by all sessions of a thread. Each session's own
+     * buffers grow only as needed.
+     */
     private static final ThreadLocal<ByteBuffer> LANDING =
             ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(DatagramSeal.MAX_LENGTH));
 
@@ -60,10 +65,11 @@ final class DatagramTransport implements Transport {
     private @Nullable String loss;
 
     /**
-     * The session that a handshake has opened.
+     * Creates the transport for a session whose handshake has succeeded.
      *
-     * @param roundTripNs that the handshake's answers took: a server that is far away is not silent.
-     * @param hasOthers   whether the channel names several members.
+     * @param roundTripNs the round-trip time of the handshake; a long one extends the response timeout, so that a
+     *     distant server is not considered unresponsive.
+     * @param hasOthers whether the channel lists several members.
      */
     DatagramTransport(
             final SessionContext context,
@@ -132,7 +138,8 @@ final class DatagramTransport implements Transport {
 
     @Override
     public int poll(final ControlledFragmentHandler frames) {
-        // Judged before the socket is read: what arrives while this thread stands still is not missing.
+        // Check the timeouts before reading the socket, so that a reply that arrives while this thread is paused does
+        // not count as missing.
         final boolean isOverdue = unanswered > 0 && context.nanoClock().nanoTime() - lastSentNs >= REPEAT_NS;
         final boolean isSilent = isOverdue && context.nanoClock().nanoTime() - lastHeardNs >= silenceNs;
         final int count = deliver(frames);
@@ -163,7 +170,7 @@ final class DatagramTransport implements Transport {
         return count;
     }
 
-    /** Takes the next datagram that is one of the session; false where there is none. */
+    /** Receives the next authentic datagram of this session. Returns false if there is none. */
     private boolean receive() {
         try {
             int length = read();
@@ -191,7 +198,10 @@ final class DatagramTransport implements Transport {
         return false;
     }
 
-    /** A server whose answers have needed no repeat for a while is no longer given the patience of a slow handshake. */
+    /**
+     * Records that a reply arrived. Resets a timeout that was extended for a slow handshake, once no retransmission has
+     * been needed for that long.
+     */
     private void onHeard() {
         lastHeardNs = context.nanoClock().nanoTime();
         if (unanswered > 1) {
@@ -215,14 +225,17 @@ final class DatagramTransport implements Transport {
         return length;
     }
 
-    /** Of a cluster another member will lead; a server that stands alone may be about to start, and the datagram is as good as lost on the way. */
+    /**
+     * Handles an ICMP "port unreachable". With a cluster, ends the session, because another member will take over. A
+     * single server may be about to start, so the datagram is just treated as lost.
+     */
     private void onNobodyThere() {
         if (hasOthers) {
             loss = "the leader has stopped";
         }
     }
 
-    /** A chunk speaks often enough. */
+    /** Sends nothing, because a chunk's own keepalives keep the session open. */
     @Override
     public boolean keepAlive() {
         return true;

@@ -17,11 +17,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a session over datagrams by the words of {@link Handshake}. All members of a cluster are asked at once, from one socket.
+ * Opens a session over UDP datagrams, using {@link Handshake}. The request goes to all members of a cluster at once,
+ * from one socket.
  *
- * <p>No timer ever throws an answer away. Only the request is repeated, less and less often and under one id, so a challenge counts
- * whichever repeat it answers. After a proof the requests go on under a new id, and the verdict is awaited until one of them is
- * challenged: the server answers in order, so the proof or its verdict was lost then, and the new challenge is proved.
+ * <p>A late reply is never discarded. Only the connect request is retransmitted, with exponential backoff and the same
+ * correlation id, so a challenge to any copy is valid. After sending its proof, the client keeps sending connect
+ * requests under a new id while it waits for the result. The server answers in order, so a challenge to the new id
+ * means that the proof or its result was lost; the client then answers the new challenge.
  */
 final class DatagramTransportConnect implements TransportConnect {
     private static final int LONGEST_ANSWER = 1 << 10;
@@ -29,10 +31,16 @@ final class DatagramTransportConnect implements TransportConnect {
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** A server sends no more than it received. With this text a request is as long as a refusal without words. */
+    /**
+     * Padding for the connect request. A server never replies with more bytes than it received, and this text makes a
+     * request as long as a refusal without a message.
+     */
     private static final String RESPONSE_CHANNEL = "datagram";
 
-    /** A proof is padded to so many bytes, which leaves the server room for the words of a refusal. */
+    /**
+     * The length in bytes to which a challenge response is padded, so that the server may include a message in a
+     * refusal.
+     */
     private static final int PROOF_LENGTH = 256;
 
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -50,12 +58,12 @@ final class DatagramTransportConnect implements TransportConnect {
     private long stateSinceNs;
     private @Nullable DatagramChannel channel;
 
-    /** Awaits a challenge. */
+    /** The handshake that is waiting for a challenge. */
     private Handshake asking;
 
     private ByteBuffer request;
 
-    /** Awaits the verdict on the last proof. */
+    /** The handshake that has sent its proof and is waiting for the result, or null. */
     private @Nullable Handshake proving;
 
     private long challengedAfterNs;
@@ -73,8 +81,8 @@ final class DatagramTransportConnect implements TransportConnect {
         this.context = context;
         this.identity = identity;
         this.deadline = deadline;
-        // Nothing proves an answer to the handshake but its id: who does not see the request must not be able to refuse
-        // it.
+        // Handshake replies are authenticated only by their correlation id. Randomise it, so that an off-path attacker
+        // cannot forge a refusal.
         identity.skip(RANDOM.nextInt(Integer.MAX_VALUE));
         doors = new DatagramDoors(context.channel());
         asking = new Handshake(context, identity);
@@ -90,7 +98,8 @@ final class DatagramTransportConnect implements TransportConnect {
 
     @Override
     public @Nullable Transport poll() {
-        // Read before the socket is: what arrives while this thread stands still is not missing.
+        // Read the clock before the socket, so that a reply that arrives while this thread is paused does not count as
+        // missing.
         final long nowNs = context.nanoClock().nanoTime();
         try {
             final DatagramChannel open = open();
@@ -170,7 +179,7 @@ final class DatagramTransportConnect implements TransportConnect {
         return null;
     }
 
-    /** Throws a refusal, unless it only says that another member leads. */
+    /** Passes the received frame to a handshake. Throws if it is a refusal other than {@code NOT_LEADER}. */
     private Handshake.Heard hears(final Handshake handshake, final int length) {
         final Handshake.Heard heard = handshake.onFrame(frame, 0, length);
         final StowageException refusal = handshake.refusal();

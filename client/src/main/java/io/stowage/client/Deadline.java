@@ -3,17 +3,21 @@ package io.stowage.client;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * When a call that connects has to end, whatever it is doing then: finding the media driver, looking up names, opening a session.
+ * The time limit of a connection attempt. It covers every step: finding the media driver, resolving names and opening
+ * the session.
  *
- * @param atNs      by the clock of the context.
- * @param givenNs   how long the caller was ready to wait.
- * @param isPerStep whether each step has the whole time: nobody waits, and starting over would only throw away what was reached.
+ * @param atNs the expiry time, on the context's clock.
+ * @param givenNs the configured timeout.
+ * @param isPerStep whether the timeout restarts with each step. Used when no caller is blocked, because restarting the
+ *     attempt would only discard its progress.
  */
 record Deadline(long atNs, long givenNs, boolean isPerStep) {
-    /** The cause where nobody but this machine can be blamed. */
+    /** The cause reported for a timeout in a step that involves only the local machine. */
     static final String BUSY = "this machine is too busy; allow more time";
 
-    /** A step that had less than this part of the time is not why the time ran out. */
+    /**
+     * A step that started with less than the timeout divided by this number is not reported as the cause of a timeout.
+     */
     private static final int FAIR_PART = 10;
 
     static Deadline after(final SessionContext context, final long givenNs) {
@@ -24,7 +28,7 @@ record Deadline(long atNs, long givenNs, boolean isPerStep) {
         return new Deadline(context.nanoClock().nanoTime() + givenNs, givenNs, true);
     }
 
-    /** The deadline of a step that begins now. */
+    /** Returns the deadline for a step that starts now: a fresh one if the timeout is per step, otherwise this one. */
     Deadline ofStep(final long nowNs) {
         return isPerStep ? new Deadline(nowNs + givenNs, givenNs, true) : this;
     }
@@ -37,12 +41,15 @@ record Deadline(long atNs, long givenNs, boolean isPerStep) {
         return nowNs - atNs >= 0;
     }
 
-    /** Whether what began then had too little time to be blamed. */
+    /** Returns whether less than a tenth of the timeout was left at the given time. */
     boolean isNearAt(final long beganNs) {
         return atNs - beganNs < givenNs / FAIR_PART;
     }
 
-    /** Why the time ran out in a step that began then: what is suspected, if the step had a fair chance. */
+    /**
+     * Returns the cause to report for a timeout in a step that started at {@code beganNs}: {@code suspected}, unless
+     * earlier steps had used up nearly all the time.
+     */
     String cause(final long beganNs, final String suspected) {
         return isNearAt(beganNs)
                 ? "earlier steps used up the timeout; this machine is busy or the server is slow: allow more time"
@@ -53,7 +60,7 @@ record Deadline(long atNs, long givenNs, boolean isPerStep) {
         return other.atNs - atNs < 0 ? other : this;
     }
 
-    /** As in {@code within 10000 ms}. */
+    /** Formats the timeout for a message, as in {@code within 10000 ms}. */
     String text() {
         return "within " + givenNs / 1_000_000 + " ms";
     }

@@ -17,10 +17,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session with a standalone server: a publication to it, and a subscription to what it answers.
+ * The transport for a session with a standalone server: an Aeron publication for requests and a subscription for
+ * replies.
  *
- * <p>A restarted server gets the publication's frames, but does not know where to answer. So a client that waits for an answer repeats the request
- * that opened its session. The server that has the session ignores that, however late it reads it; any other begins a handshake.
+ * <p>A restarted server receives the publication's frames, but does not know where to reply. To detect this, a client
+ * that is waiting for a reply resends its original connect request. The server that holds the session ignores the
+ * duplicate, however late it arrives; a restarted server starts a new handshake.
  */
 final class DirectTransport implements Transport {
     private static final int FRAGMENT_LIMIT = 16;
@@ -48,10 +50,10 @@ final class DirectTransport implements Transport {
     private @Nullable String loss;
 
     /**
-     * The session that a handshake has opened.
+     * Creates the transport for a session whose handshake has succeeded.
      *
      * @param connectRequest the frame that began the handshake.
-     * @param replyImageId   Aeron's session id of the stream on which the server answered.
+     * @param replyImageId Aeron's session id of the stream on which the server replied.
      */
     DirectTransport(
             final SessionContext context,
@@ -95,8 +97,8 @@ final class DirectTransport implements Transport {
 
     private long send(final DirectBuffer frame, final int offset, final int length) {
         final long result = publication.offer(frame, offset, length);
-        // After some seconds of silence Aeron says "not connected", and connects again by itself. Whether the server's
-        // end is gone, its own stream tells.
+        // Aeron reports NOT_CONNECTED after a few seconds without traffic, and reconnects by itself. Only the reply
+        // stream shows whether the server is gone.
         if (result > 0
                 || result == OfferCode.BACK_PRESSURED
                 || result == OfferCode.ADMIN_ACTION
@@ -107,7 +109,7 @@ final class DirectTransport implements Transport {
             loss = "the server is gone (" + OfferCode.text(result) + ")";
             return result;
         }
-        // To the caller CLOSED would mean that his client is, and that he must not try again.
+        // Don't return CLOSED: the caller would conclude that its own client is closed and that it must not retry.
         loss = context.closedAeronText();
         return OfferCode.NOT_CONNECTED;
     }
@@ -174,7 +176,7 @@ final class DirectTransport implements Transport {
         if (header.sessionId() == replyImageId) {
             restartProbe.onHeard();
         } else if (handshake.onFrame(frame, offset, length) != Handshake.Heard.NOTHING) {
-            // Frees the place of the handshake that the probe has begun.
+            // Release the server's slot for the handshake that the probe started.
             end(handshake.sessionId());
             loss = "the server does not know this session: it restarted, or timed the session out";
             return ControlledFragmentHandler.Action.BREAK;

@@ -16,11 +16,17 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Opens a session with a standalone server: adds subscription and publication, then exchanges the words of {@link Handshake}. */
+/**
+ * Opens a session with a standalone server: adds the Aeron subscription and publication, then performs the
+ * {@link Handshake}.
+ */
 final class DirectTransportConnect implements TransportConnect {
     private static final long NOT_REGISTERED = Aeron.NULL_VALUE;
 
-    /** A server that ends takes requests with it, and the next one on its port hears nothing of them. */
+    /**
+     * The initial delay before the connect request is resent. A request is lost if the server restarts before answering
+     * it.
+     */
     private static final long FIRST_PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final SessionContext context;
@@ -61,7 +67,7 @@ final class DirectTransportConnect implements TransportConnect {
 
     @Override
     public @Nullable Transport poll() {
-        // Read first: what happens while this thread stands still is not missing.
+        // Read the clock first, so that a reply that arrives while this thread is paused does not count as missing.
         final long nowNs = context.nanoClock().nanoTime();
         try {
             switch (state) {
@@ -173,7 +179,7 @@ final class DirectTransportConnect implements TransportConnect {
     private void awaitFrame() {
         final Subscription in = subscription;
         if (in != null) {
-            // One at a time: what comes behind the last message of the handshake belongs to the session.
+            // Poll one frame at a time: frames that follow the handshake belong to the session.
             in.controlledPoll(assembler, 1);
         }
         final boolean isWaiting = state == ConnectState.AWAIT_CHALLENGE || state == ConnectState.AWAIT_SESSION_EVENT;

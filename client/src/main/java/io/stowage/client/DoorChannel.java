@@ -5,7 +5,10 @@ import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.List;
 
-/** The channels that name a door of a server by host and port, or those of all members of a cluster, with commas between them. */
+/**
+ * The non-Aeron channel schemes, {@code datagram:} and {@code tls:}. Such a channel gives the host and port of a single
+ * server, or a comma-separated list for all members of a cluster.
+ */
 enum DoorChannel {
     DATAGRAM("datagram:", "host:5708", "datagrams"),
     TLS("tls:", "host:5709", "TLS");
@@ -20,15 +23,15 @@ enum DoorChannel {
         this.what = what;
     }
 
-    /** Whether a channel is meant to be one, rightly or not. */
+    /** Returns whether a channel starts with this scheme's prefix. Does not validate the rest. */
     boolean isMeantBy(final String channel) {
         return channel.startsWith(prefix);
     }
 
     /**
-     * Where it leads. Looks up no name.
+     * Parses a channel into unresolved addresses, without any DNS look-up.
      *
-     * @throws StowageException where it is none.
+     * @throws StowageException if the channel is malformed.
      */
     List<InetSocketAddress> parse(final String channel) {
         return Arrays.stream(channel.substring(prefix.length()).split(",", -1))

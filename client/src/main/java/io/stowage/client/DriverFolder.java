@@ -22,16 +22,21 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
- * A folder for one media driver, which only its user can enter, and which the next start removes if its process was killed.
+ * A private directory for one embedded media driver. If its process is killed, the next driver that the same user
+ * starts removes it.
  *
- * <p>The process holds a lock on a file in it, and the kernel lets go of that when the process ends, and only then. Neither a heartbeat nor a
- * process id would do: the one stops while a process stands still, the other means nothing in another container.
+ * <p>The process holds a lock on a file in the directory, which the kernel releases exactly when the process ends. A
+ * heartbeat would not work, because it stops while a process is paused; nor would a process id, which means nothing in
+ * another container.
  */
 final class DriverFolder implements AutoCloseable {
     static final String PREFIX = "stowage-driver-";
     static final String LOCK = "lock";
 
-    /** A process must never open its own lock files again: closing any descriptor of a file drops its lock. */
+    /**
+     * The name prefix of this process's directories, which cleanup skips. A process must never reopen its own lock
+     * files, because closing any descriptor of a file releases its lock.
+     */
     private static final String OF_THIS_PROCESS = PREFIX
             + ProcessHandle.current().pid()
             + '-'
@@ -42,7 +47,10 @@ final class DriverFolder implements AutoCloseable {
                     .orElse(0L)
             + '-';
 
-    /** The garbage collector would close the lock of a driver that runs on after its program has forgotten it. */
+    /**
+     * Keeps the locks reachable. Otherwise the garbage collector would release the lock of a running driver that the
+     * application no longer references.
+     */
     private static final Set<FileChannel> HELD = ConcurrentHashMap.newKeySet();
 
     private final Path path;
@@ -54,11 +62,15 @@ final class DriverFolder implements AutoCloseable {
         HELD.add(lock);
     }
 
-    /** Makes one, and removes those beside it that dead processes of this user have left. */
+    /**
+     * Creates and locks a directory under {@code parent}, and removes those that dead processes of this user left
+     * there.
+     */
     static DriverFolder claim(final Path parent) throws IOException {
-        // Made with mode 0700.
+        // Created with mode 0700.
         final Path path = Files.createTempDirectory(parent, OF_THIS_PROCESS);
-        // It gets its name once it is locked, so that nobody takes a process that is just starting for dead.
+        // Give the lock file its final name only after locking it, so that a starting process is not mistaken for a
+        // dead one.
         final Path unnamed = path.resolve(LOCK + ".new");
         FileChannel lock = null;
         try {
@@ -75,7 +87,7 @@ final class DriverFolder implements AutoCloseable {
         }
     }
 
-    /** Where the driver keeps its files; Aeron makes and deletes it. */
+    /** Returns the subdirectory for the driver's files, which Aeron creates and deletes. */
     Path aeronDirectory() {
         return path.resolve("aeron");
     }
@@ -88,7 +100,7 @@ final class DriverFolder implements AutoCloseable {
                 }
             }
         } catch (final IOException | DirectoryIteratorException unreadable) {
-            // What others have left is no reason not to start.
+            // A failure to clean up after other processes must not prevent startup.
         }
     }
 
@@ -103,11 +115,14 @@ final class DriverFolder implements AutoCloseable {
                 }
             }
         } catch (final IOException | UncheckedIOException | OverlappingFileLockException notCertainlyDead) {
-            // Its process is starting or ending, or somebody else removes it.
+            // The owning process is starting or stopping, or another process is removing the directory.
         }
     }
 
-    /** Follows no link. The lock goes last, so that the next start finishes what was broken off. */
+    /**
+     * Deletes a directory recursively, without following links. The lock file is deleted last, so that the next start
+     * can finish an interrupted removal.
+     */
     private static void remove(final Path folder) throws IOException {
         final Path lock = folder.resolve(LOCK);
         try (Stream<Path> files = Files.walk(folder)) {

@@ -49,11 +49,11 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Connects and waits until requests are taken, with the idle strategy of the session's context.
+     * Connects and blocks until the client accepts requests. Waits with the idle strategy of the session's context.
      *
-     * @param context not used before.
+     * @param context a context that has not been used before.
      * @return a client that is ready.
-     * @throws StowageException in one line what is wrong and what to do.
+     * @throws StowageException if the connection is refused or times out; the message gives the cause and the remedy.
      */
     public static ExtentManagerClient connect(final Context context) {
         final ExtentManagerClient client =
@@ -68,9 +68,10 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Starts to connect: {@link #poll()} the client until it {@link #isReady()}. It goes on trying by itself.
+     * Starts connecting without blocking. Call {@link #poll()} until {@link #isReady()} returns true; the client
+     * retries automatically.
      *
-     * @param context not used before.
+     * @param context a context that has not been used before.
      * @return a client that is not ready yet.
      * @throws StowageException if the context is not valid.
      */
@@ -93,9 +94,10 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * One step of the duty cycle: session, replies, timeouts, heartbeats, deltas, reports.
+     * Runs one step of the duty cycle: maintains the session, delivers replies, checks timeouts, and sends heartbeats,
+     * deltas and space reports.
      *
-     * @return how much was done; 0 for nothing.
+     * @return the amount of work done; 0 if idle.
      */
     public int poll() {
         final int work = link.poll(frameHandler);
@@ -118,15 +120,16 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Asks for locations of one kind, in the default pool.
+     * Requests chunks and space for identical replicated extents in the default pool.
      *
-     * @param spaceClass   number of {@link io.stowage.client.space.SpaceClass}.
-     * @param purpose      why.
-     * @param replicas     an extent.
-     * @param extents      how many.
-     * @param segmentBytes nominal size of a segment; 0: the extent size.
+     * @param spaceClass the {@link io.stowage.client.space.SpaceClass} number.
+     * @param purpose what the space is for.
+     * @param replicas the number of replicas per extent.
+     * @param extents the number of extents.
+     * @param segmentBytes the nominal size of a segment, or 0 for the cluster's extent size.
      * @return the correlation id, or a negative {@link OfferCode}.
-     * @apiNote Superseded by {@link io.stowage.client.keeper.ExtentKeeper#allocate}, which also retries, saves and repairs the extent.
+     * @apiNote Superseded by {@link io.stowage.client.keeper.ExtentKeeper#allocate}, which also retries, saves and
+     *     repairs the extent.
      */
     public long reserveForAllocation(
             final int spaceClass,
@@ -139,23 +142,25 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Asks for locations of any number of kinds in one round trip.
+     * Requests chunks and space for all items of a request in one round trip.
      *
-     * @param request unchanged, so that it may be sent again.
+     * @param request the request; it is not modified and may be sent again.
      * @return the correlation id, or a negative {@link OfferCode}.
-     * @apiNote Prefer {@link io.stowage.client.keeper.ExtentKeeper#allocate}, unless your program must not allocate objects.
+     * @apiNote Prefer {@link io.stowage.client.keeper.ExtentKeeper#allocate}, unless your program must not allocate
+     *     objects.
      */
     public long reserveForAllocation(final ReserveRequest request) {
         return link.isClosed() ? OfferCode.CLOSED : protocol.reserve(request, clock.nanoTime());
     }
 
     /**
-     * Gives back one location that the ledger took and nothing was written to; only as it was reserved.
+     * Releases one reserved segment that is in the ledger but was never written. The arguments must match the
+     * reservation.
      *
-     * @param version      of the request that reserved it.
-     * @param spaceClass   number of {@link io.stowage.client.space.SpaceClass}.
-     * @param segmentBytes nominal bytes.
-     * @param chunk        id.
+     * @param version the space version of the request that reserved it.
+     * @param spaceClass the {@link io.stowage.client.space.SpaceClass} number.
+     * @param segmentBytes the nominal size of the segment.
+     * @param chunk the chunk id.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long freeForAllocation(final long version, final int spaceClass, final long segmentBytes, final int chunk) {
@@ -164,16 +169,16 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Gives back locations that the ledger took and nothing was written to.
+     * Releases reserved segments that are in the ledger but were never written.
      *
-     * @param version      of the request that reserved them.
-     * @param spaceClass   number of {@link io.stowage.client.space.SpaceClass}.
-     * @param segmentBytes nominal bytes of each.
-     * @param chunks       ids, one a segment.
-     * @param from         first index to be used.
-     * @param count        how many.
-     * @return the correlation id, or a negative {@link OfferCode}; {@link OfferCode#VERSION_ENDED}: use
-     *     {@link #removeSegments}.
+     * @param version the space version of the request that reserved them.
+     * @param spaceClass the {@link io.stowage.client.space.SpaceClass} number.
+     * @param segmentBytes the nominal size of each segment.
+     * @param chunks the chunk id of each segment.
+     * @param from the first index to read in {@code chunks}.
+     * @param count the number of segments.
+     * @return the correlation id, or a negative {@link OfferCode}. After {@link OfferCode#VERSION_ENDED}, call
+     *     {@link #removeSegments} instead.
      */
     public long freeForAllocation(
             final long version,
@@ -188,27 +193,28 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * The tables took a location, or a destination, of a deferred reply.
+     * Adds one segment or copy destination of a deferred reply to the ledger. Call it when the application stores that
+     * location in its extent table.
      *
-     * @param correlationId of the request.
-     * @param spaceClass    number of {@link io.stowage.client.space.SpaceClass}.
-     * @param segmentBytes  nominal bytes.
-     * @param chunk         id.
-     * @return false if no such reply is deferred: the location must not be used.
+     * @param correlationId the id of the request whose reply the listener deferred.
+     * @param spaceClass the {@link io.stowage.client.space.SpaceClass} number.
+     * @param segmentBytes the nominal size of the segment.
+     * @param chunk the chunk id.
+     * @return false if no such reply is deferred; the location must then not be used.
      */
     public boolean commit(final long correlationId, final int spaceClass, final long segmentBytes, final int chunk) {
         return protocol.commit(correlationId, spaceClass, segmentBytes, chunk);
     }
 
     /**
-     * Locations, or destinations, of a deferred reply will not be in the tables.
+     * Releases segments or copy destinations of a deferred reply that the application will not use.
      *
-     * @param correlationId of the request.
-     * @param spaceClass    number of {@link io.stowage.client.space.SpaceClass}.
-     * @param segmentBytes  nominal bytes of each.
-     * @param chunks        ids, one a segment.
-     * @param from          first index to be used.
-     * @param count         how many.
+     * @param correlationId the id of the request whose reply the listener deferred.
+     * @param spaceClass the {@link io.stowage.client.space.SpaceClass} number.
+     * @param segmentBytes the nominal size of each segment.
+     * @param chunks the chunk id of each segment.
+     * @param from the first index to read in {@code chunks}.
+     * @param count the number of segments.
      * @return false if no such reply is deferred.
      */
     public boolean abandon(
@@ -222,9 +228,9 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * All is decided about a deferred reply.
+     * Completes a deferred reply, after each of its locations has been committed or abandoned.
      *
-     * @param correlationId of the request.
+     * @param correlationId the id of the request whose reply the listener deferred.
      * @return false if no such reply is deferred.
      */
     public boolean settle(final long correlationId) {
@@ -232,26 +238,27 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Asks for sources and destinations of segments to rebuild or move, in one round trip.
+     * Requests sources and destinations for segments to rebuild or move, in one round trip.
      *
-     * @param request unchanged, so that it may be sent again.
+     * @param request the request; it is not modified and may be sent again.
      * @return the correlation id, or a negative {@link OfferCode}.
-     * @apiNote Superseded by {@link io.stowage.client.keeper.ExtentKeeper} and, below it, by {@link #repositions()}. Copies that are
-     *     requested here take no slots, so they are neither throttled nor counted as running.
+     * @apiNote Superseded by {@link io.stowage.client.keeper.ExtentKeeper} and, at a lower level, by
+     *     {@link #repositions()}. With this method, the application must prioritise the copies itself, and retry those
+     *     that are refused for lack of a slot.
      */
     public long reserveForReposition(final RepositionRequest request) {
         return link.isClosed() ? OfferCode.CLOSED : protocol.reserveReposition(request, clock.nanoTime());
     }
 
     /**
-     * Gives back a destination that the ledger took and whose reposition was never begun.
+     * Releases a reserved copy destination that is in the ledger but whose copy never started.
      *
-     * @param version      of the request that reserved it.
-     * @param spaceClass   number of {@link io.stowage.client.space.SpaceClass}.
-     * @param segmentBytes nominal bytes.
-     * @param chunk        id of the destination.
-     * @return the correlation id, or a negative {@link OfferCode}; {@link OfferCode#VERSION_ENDED}: use
-     *     {@link #endReposition}.
+     * @param version the space version of the request that reserved it.
+     * @param spaceClass the {@link io.stowage.client.space.SpaceClass} number.
+     * @param segmentBytes the nominal size of the segment.
+     * @param chunk the id of the destination chunk.
+     * @return the correlation id, or a negative {@link OfferCode}. After {@link OfferCode#VERSION_ENDED}, call
+     *     {@link #endReposition} instead.
      */
     public long freeForReposition(final long version, final int spaceClass, final long segmentBytes, final int chunk) {
         oneChunk[0] = chunk;
@@ -261,15 +268,17 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * The tables dropped segments: a delta tells it, or the next report shows it.
+     * Records that the application has deleted segments from its extent table. The change reaches the server in a delta
+     * or in the next space report.
      *
-     * @param version      of the request that reserved them; 0 or any version below the last report for what was reported.
-     * @param chunk        id.
-     * @param spaceClass   number of {@link io.stowage.client.space.SpaceClass}.
-     * @param segments     count.
-     * @param segmentBytes nominal bytes of each.
-     * @throws IllegalArgumentException if the tables hold fewer there; nothing is changed.
-     * @throws IllegalStateException    if the version was never in use; nothing is changed.
+     * @param version the space version of the request that reserved them. For segments that a report already covers, 0
+     *     or any version below that of the last report.
+     * @param chunk the chunk id.
+     * @param spaceClass the {@link io.stowage.client.space.SpaceClass} number.
+     * @param segments the number of segments.
+     * @param segmentBytes the nominal size of each segment.
+     * @throws IllegalArgumentException if the ledger holds fewer such segments; nothing is changed.
+     * @throws IllegalStateException if the version was never in use; nothing is changed.
      */
     public void removeSegments(
             final long version, final int chunk, final int spaceClass, final long segments, final long segmentBytes) {
@@ -277,15 +286,17 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * THICK segments became THIN; tier and priority stay.
+     * Records that thick segments have become thin. Their tier and priority do not change.
      *
-     * @param version      of the request that reserved them; 0 or any version below the last report for what was reported.
-     * @param chunk        id.
-     * @param spaceClass   number of the THICK {@link io.stowage.client.space.SpaceClass} that they had.
-     * @param segments     count.
-     * @param segmentBytes nominal bytes of each.
-     * @throws IllegalArgumentException if the tables hold fewer there, or the class is not THICK; nothing is changed.
-     * @throws IllegalStateException    if the version was never in use; nothing is changed.
+     * @param version the space version of the request that reserved them. For segments that a report already covers, 0
+     *     or any version below that of the last report.
+     * @param chunk the chunk id.
+     * @param spaceClass the number of their previous, thick {@link io.stowage.client.space.SpaceClass}.
+     * @param segments the number of segments.
+     * @param segmentBytes the nominal size of each segment.
+     * @throws IllegalArgumentException if the ledger holds fewer such segments, or the class is not thick; nothing is
+     *     changed.
+     * @throws IllegalStateException if the version was never in use; nothing is changed.
      */
     public void makeThin(
             final long version, final int chunk, final int spaceClass, final long segments, final long segmentBytes) {
@@ -293,15 +304,16 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * A reposition ended at its destination.
+     * Records in the ledger that the copy of a segment to a destination chunk has ended.
      *
-     * @param version      of the request that reserved it; 0 or any version below the last report for what was reported.
-     * @param chunk        id of the destination.
-     * @param spaceClass   number of {@link io.stowage.client.space.SpaceClass}.
-     * @param segmentBytes nominal bytes.
-     * @param succeeded    whether the destination holds the segment now.
-     * @throws IllegalArgumentException if the tables hold no such rx there; nothing is changed.
-     * @throws IllegalStateException    if the version was never in use; nothing is changed.
+     * @param version the space version of the request that reserved the destination. If a report already covers it, 0
+     *     or any version below that of the last report.
+     * @param chunk the id of the destination chunk.
+     * @param spaceClass the {@link io.stowage.client.space.SpaceClass} number.
+     * @param segmentBytes the nominal size of the segment.
+     * @param succeeded whether the destination now holds the segment.
+     * @throws IllegalArgumentException if the ledger holds no such incoming copy; nothing is changed.
+     * @throws IllegalStateException if the version was never in use; nothing is changed.
      */
     public void endReposition(
             final long version,
@@ -313,60 +325,63 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Segments that wait to be rebuilt or moved; {@link ExtentListener#onReposition} tells which may begin.
+     * Returns the queue of segments that are waiting to be rebuilt or moved. {@link ExtentListener#onReposition} is
+     * called for each copy that may start.
      *
-     * @return the queue of this client.
+     * @return this client's queue.
      */
     public RepositionQueue repositions() {
         return protocol.repositions();
     }
 
     /**
-     * A reposition of the {@link #repositions() queue} ended: its slots are free.
+     * Ends a copy that was started through the {@link #repositions() queue}, and releases its slots.
      *
-     * @param reposition that ran.
-     * @param succeeded  whether the destination holds the segment now.
+     * @param reposition the copy that has ended.
+     * @param succeeded whether the destination now holds the segment.
      */
     public void endReposition(final Reposition reposition, final boolean succeeded) {
         protocol.endReposition(reposition, succeeded);
     }
 
     /**
-     * Begins a command that needs no space, if one more may run; see {@link ExtentProtocol#tryAcquireSlot}.
+     * Tries to acquire a slot for one sink or elevate operation; see {@link ExtentProtocol#tryAcquireSlot}.
      *
-     * @param kind  {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
-     * @param chunk id of the lease owner; any for an elevate.
-     * @return false if it must wait.
+     * @param kind {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
+     * @param chunk the id of the extent's lease owner; any value for an elevate.
+     * @return true if the operation may start, false if it must wait.
      */
     public boolean tryAcquireSlot(final CommandKind kind, final int chunk) {
         return protocol.tryAcquireSlot(kind, chunk);
     }
 
     /**
-     * A command ended that {@link #tryAcquireSlot} had begun.
+     * Releases a slot acquired with {@link #tryAcquireSlot}, after its operation has ended.
      *
-     * @param kind  as it began.
-     * @param chunk as it began.
+     * @param kind the kind with which the slot was acquired.
+     * @param chunk the chunk id with which the slot was acquired.
      */
     public void releaseSlot(final CommandKind kind, final int chunk) {
         protocol.releaseSlot(kind, chunk);
     }
 
     /**
-     * Tells how many commands wait for a slot, whenever that changes; {@link ExtentListener#onSlots} tells when there is one.
+     * Sets the number of operations that are waiting for a slot. Call it whenever that number changes;
+     * {@link ExtentListener#onSlots} is called when slots become available.
      *
-     * @param kind     {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
-     * @param chunk    id of the lease owner.
-     * @param commands that could begin at once.
+     * @param kind {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
+     * @param chunk the id of the lease owner.
+     * @param commands the number of operations that could start immediately.
      */
     public void wantSlots(final CommandKind kind, final int chunk, final int commands) {
         protocol.wantSlots(kind, chunk, commands);
     }
 
     /**
-     * Asks which of an extent's chunks should own its lease; {@link ExtentListener#onLeaseOwners} tells.
+     * Queries which of an extent's chunks should own its lease. The result goes to
+     * {@link ExtentListener#onLeaseOwners}.
      *
-     * @param chunks ids of the chunks with its segments.
+     * @param chunks the ids of the chunks that hold the extent's segments.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long findLeaseOwners(final int... chunks) {
@@ -374,21 +389,22 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Tells with every heartbeat, and at once when it changes, whether extents miss a segment. Those in the {@link #repositions() queue} need not be told.
+     * Sets whether any extent is missing a segment. The flag is sent with every heartbeat, and immediately when it
+     * changes. Rebuilds in the {@link #repositions() queue} are reported automatically.
      *
-     * @param needed true while any does.
+     * @param needed true while any extent is missing a segment.
      */
     public void needsRecover(final boolean needed) {
         protocol.needsRecover(needed);
     }
 
-    /** Asks for a report as soon as may be. */
+    /** Schedules a space report to be sent as soon as possible. */
     public void reportSpace() {
         protocol.reportSpace();
     }
 
     /**
-     * Whether requests are taken now.
+     * Returns whether the client currently accepts requests.
      *
      * @return true in state {@link ExtentState#READY}.
      */
@@ -396,43 +412,33 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         return protocol.state() == ExtentState.READY;
     }
 
-    /**
-     * Whether {@link #close()} was called.
-     *
-     * @return true from then on.
-     */
+    /** {@return whether {@link #close()} has been called} */
     public boolean isClosed() {
         return link.isClosed();
     }
 
-    /**
-     * Where this client stands.
-     *
-     * @return its state.
-     */
+    /** {@return the state of this client} */
     public ExtentState state() {
         return protocol.state();
     }
 
     /**
-     * The ledger, for looking at it and for {@link ExtentLedger#preload} before the first poll.
+     * Returns the ledger, for inspection or for calling {@link ExtentLedger#preload} before the first poll.
      *
-     * @return that of the context.
+     * @return the ledger set in the context, or the one that the client created.
      */
     public ExtentLedger ledger() {
         return protocol.ledger();
     }
 
-    /**
-     * The protocol behind this client, for what it knows.
-     *
-     * @return it.
-     */
+    /** {@return the protocol state machine behind this client, which exposes further state} */
     public ExtentProtocol protocol() {
         return protocol;
     }
 
-    /** Ends the session; what is in flight ends with an unknown outcome. A shared Aeron stays open. Idempotent. */
+    /**
+     * Closes the session. Requests in flight end with an unknown outcome. A shared Aeron client stays open. Idempotent.
+     */
     @Override
     public void close() {
         if (!link.isClosed()) {
@@ -474,7 +480,7 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         }
     }
 
-    /** Everything that an extent manager's client needs; fluent, serves one client. */
+    /** Configuration of an {@link ExtentManagerClient}, with fluent setters. Use each context for one client only. */
     public static final class Context {
         private SessionContext session = new SessionContext();
         private ExtentSettings settings = new ExtentSettings();
@@ -482,14 +488,14 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         private @Nullable ExtentLedger ledger;
         private @Nullable ExtentListener listener;
 
-        /** All defaults; a listener is to be told. */
+        /** Creates a context with default settings. A listener must be set before use. */
         public Context() {}
 
         /**
-         * How to reach the server; the role is told by the client.
+         * Sets the connection settings. The client sets the role itself.
          *
-         * @param context with sender id and incarnation of the extent manager.
-         * @return this.
+         * @param context the settings, including the extent manager's sender id and incarnation.
+         * @return this context.
          */
         public Context session(final SessionContext context) {
             session = context;
@@ -497,10 +503,10 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         }
 
         /**
-         * Times and sizes.
+         * Sets the intervals, timeouts and size limits.
          *
-         * @param values default: those of {@link ExtentSettings}.
-         * @return this.
+         * @param values the settings; a new {@link ExtentSettings} by default.
+         * @return this context.
          */
         public Context settings(final ExtentSettings values) {
             settings = values;
@@ -508,10 +514,10 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         }
 
         /**
-         * Rows (a chunk and space class each) that the ledger holds without growing.
+         * Sets the initial capacity of the ledger, which has one row for each chunk and space class in use.
          *
-         * @param rows default: 4,096.
-         * @return this.
+         * @param rows the number of rows; 4,096 by default.
+         * @return this context.
          */
         public Context expectedRows(final int rows) {
             expectedRows = rows;
@@ -519,10 +525,11 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         }
 
         /**
-         * A ledger preloaded with what the tables hold; not told: an empty one.
+         * Sets a ledger that is preloaded with the application's existing segments. By default the client creates an
+         * empty one.
          *
-         * @param preloaded not started.
-         * @return this.
+         * @param preloaded a ledger that has not been started.
+         * @return this context.
          */
         public Context ledger(final ExtentLedger preloaded) {
             ledger = preloaded;
@@ -530,10 +537,10 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         }
 
         /**
-         * Who is told what came of the requests.
+         * Sets the listener for replies and events. Required.
          *
-         * @param told called from {@link ExtentManagerClient#poll()}.
-         * @return this.
+         * @param told the listener, which is called from {@link ExtentManagerClient#poll()}.
+         * @return this context.
          */
         public Context listener(final ExtentListener told) {
             listener = told;

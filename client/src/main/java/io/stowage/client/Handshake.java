@@ -15,17 +15,20 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The words by which a session is opened, however they travel: request, challenge, proof, and the server's verdict. */
+/**
+ * Encodes and decodes the client side of the session handshake, independently of the transport: connect request,
+ * challenge, proof of the secret, and the server's acceptance or refusal.
+ */
 final class Handshake {
-    /** What a frame turned out to be. */
+    /** What a received frame means for the handshake. */
     enum Heard {
-        /** Nothing that answers the request. */
+        /** The frame is not a reply to the current connect request. */
         NOTHING,
-        /** A challenge: the proof is to be sent. */
+        /** The server sent a challenge, which the client must answer with its proof. */
         CHALLENGE,
         /** The session is open. */
         OPEN,
-        /** There will be no session, see {@link #refusal()}. */
+        /** The session was refused; see {@link #refusal()}. */
         REFUSED
     }
 
@@ -54,59 +57,73 @@ final class Handshake {
         this.identity = identity;
     }
 
-    /** Where frames are encoded, from offset 0. */
+    /** Returns the buffer that holds the last encoded frame, at offset 0. */
     DirectBuffer buffer() {
         return buffer;
     }
 
-    /** Number of the session, once the server told it. */
+    /** Returns the session id, once the server has assigned one. */
     long sessionId() {
         return sessionId;
     }
 
-    /** Longest command that the server takes, bytes, as far as it has told; a cluster may lose a longer one without a word. */
+    /**
+     * Returns the maximum command length that the server accepts, in bytes, or {@code Integer.MAX_VALUE} if it has
+     * announced none. A cluster may silently drop a longer command.
+     */
     int maxCommandLength() {
         return maxCommandLength;
     }
 
-    /** That the server speaks, once the session is open. */
+    /** Returns the server's SBE schema version. Valid once the session is open. */
     int schemaVersion() {
         return schemaVersion;
     }
 
-    /** The member that leads, as the last verdict told; -1: a standalone server, or none is known. */
+    /**
+     * Returns the leader's member id from the last session event, or -1 for a standalone server or an unknown leader.
+     */
     int leaderMember() {
         return leaderMember;
     }
 
-    /** Host and port to which a follower's door for TLS has sent the client on; empty: it knew none. */
+    /**
+     * Returns the leader's TLS endpoint (host:port) to which a follower redirected the client, or an empty string if it
+     * gave none.
+     */
     String leaderDoor() {
         return leaderDoor;
     }
 
-    /** Of the challenge heard last. */
+    /** Returns a copy of the nonce of the last challenge received. */
     byte[] nonce() {
         return nonce.clone();
     }
 
-    /** That the last proof was made with; empty: none. */
+    /** Returns the secret from which the last proof was computed; empty if there is none. */
     byte[] secret() {
         return secret;
     }
 
-    /** Why there is no session; null unless refused. */
+    /** Returns why the session was refused, or null if it was not. */
     @Nullable
     StowageException refusal() {
         return refusal;
     }
 
-    /** Encodes the request for a session; only what answers the newest one counts. Returns the frame's length. */
+    /**
+     * Encodes a connect request with a new correlation id, and returns its length. Replies to earlier requests are
+     * ignored from now on.
+     */
     int encodeConnectRequest(final int responseStreamId, final String responseChannel) {
         correlationId = identity.nextCorrelationId();
         return encodeConnectRequestAgain(responseStreamId, responseChannel);
     }
 
-    /** The same request once more, for a server that may have heard it: the handshake goes on where it stands. Returns the frame's length. */
+    /**
+     * Encodes the connect request with the same correlation id as before, and returns its length. A server that already
+     * received it continues that handshake instead of starting another.
+     */
     int encodeConnectRequestAgain(final int responseStreamId, final String responseChannel) {
         connectRequest.wrapAndApplyHeader(buffer, 0, messageHeader);
         identity.writeTo(connectRequest.header(), correlationId);
@@ -117,7 +134,7 @@ final class Handshake {
         return MessageHeaderEncoder.ENCODED_LENGTH + connectRequest.encodedLength();
     }
 
-    /** Encodes the proof for the challenge heard last. Returns the frame's length. */
+    /** Encodes the response to the last challenge received, and returns its length. */
     int encodeChallengeResponse() {
         challengeResponse.wrapAndApplyHeader(buffer, 0, messageHeader);
         identity.writeTo(challengeResponse.header(), correlationId);
@@ -129,7 +146,7 @@ final class Handshake {
         return MessageHeaderEncoder.ENCODED_LENGTH + challengeResponse.encodedLength();
     }
 
-    /** Looks at a frame, and keeps what the next step needs. */
+    /** Classifies a received frame, and stores the fields that the next handshake step needs. */
     Heard onFrame(final DirectBuffer frame, final int offset, final int length) {
         if (!reader.wrap(frame, offset, length)) {
             return Heard.NOTHING;
@@ -147,7 +164,10 @@ final class Handshake {
         };
     }
 
-    /** Takes a challenge that came by itself; false if it is none. */
+    /**
+     * Processes a challenge that Aeron Cluster delivers in a buffer of its own, without checking its correlation id.
+     * Returns false if the frame is not a challenge.
+     */
     boolean onChallenge(final DirectBuffer frame) {
         final boolean isChallenge =
                 reader.wrap(frame, 0, frame.capacity()) && reader.templateId() == ChallengeDecoder.TEMPLATE_ID;

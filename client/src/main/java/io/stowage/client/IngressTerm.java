@@ -3,9 +3,10 @@ package io.stowage.client;
 import io.stowage.codecs.Role;
 
 /**
- * How long the terms of a client's way into a cluster are: a frame is at most an eighth of one. Client and leader map three of them for
- * each session, and touch all of them in time, so that the thousands of chunks get short ones: long enough for a keepalive that tells of
- * 1,600 peers.
+ * Chooses the Aeron term length of a client's ingress channel to a cluster. A frame can be at most an eighth of a term.
+ *
+ * <p>Client and leader each map three terms per session and eventually touch all their pages. Chunks, of which there
+ * are thousands, therefore get short terms, just long enough for a keepalive that reports on 1,600 peers.
  */
 final class IngressTerm {
     private static final String OF_REPORTS = "8m";
@@ -13,7 +14,7 @@ final class IngressTerm {
 
     private IngressTerm() {}
 
-    /** The channel into a cluster, without an endpoint. */
+    /** Returns the ingress channel for a role, without an endpoint. */
     static String channelFor(final Role role) {
         return "aeron:udp?term-length=" + (role == Role.CHUNK ? OF_KEEPALIVES : OF_REPORTS);
     }

@@ -14,16 +14,17 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a cluster for a session, which only its leader gives.
+ * Finds a cluster's leader and obtains an Aeron Cluster session from it, retrying until a deadline.
  *
- * <p>AeronCluster asks the first member that it reaches, once. If that one dies, stands still, is deposed, or is cut off from the others,
- * nobody says so; hence a question without a session is given up after a while, and the members are asked one by one, from any of them
- * on. Each question has half as much time again as the one before, so that a cluster which is merely slow is not asked ever more.
+ * <p>AeronCluster sends one request to the first member that it reaches, and gets no error if that member dies, stalls,
+ * loses its leadership or is partitioned from the others. Each attempt therefore has a timeout, after which the members
+ * are tried one by one, starting at a random one. The timeout grows by half with each attempt, so that retries do not
+ * overload a cluster that is merely slow.
  */
 final class LeaderSearch implements AutoCloseable {
     private static final long FIRST_PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** What AeronCluster says where the member that it asks is gone before the question could be sent. */
+    /** AeronCluster's error text when a member disconnects before the connect request could be sent. */
     private static final String LOST_CONNECTION = "unexpected loss of connection";
 
     private final SessionContext context;
@@ -62,7 +63,7 @@ final class LeaderSearch implements AutoCloseable {
         attempt = AeronCluster.asyncConnect(attemptContext);
     }
 
-    /** Settings of the next question, which ends with its time or with the whole time. */
+    /** Creates the settings for the next attempt, which ends at its own timeout or at the overall deadline. */
     private AeronCluster.Context newAttemptContext(final String endpoints, final long nowNs) {
         return new AeronCluster.Context()
                 .aeron(context.aeron())
@@ -70,7 +71,8 @@ final class LeaderSearch implements AutoCloseable {
                 .clientName("stowage-" + identity.role().name().toLowerCase(Locale.ROOT))
                 .ingressChannel(IngressTerm.channelFor(identity.role()))
                 .ingressEndpoints(endpoints)
-                // The cluster ends a session with the image of its ingress; a shared one would tie clients together.
+                // The cluster closes a session when its ingress image closes, so a shared publication would couple
+                // clients.
                 .isIngressExclusive(true)
                 .egressChannel(responseChannel)
                 .egressStreamId(context.nextResponseStreamId())
@@ -80,7 +82,10 @@ final class LeaderSearch implements AutoCloseable {
                 .errorHandler(context.errorHandler());
     }
 
-    /** One step; a session once a leader has given one, which belongs to the caller then. */
+    /**
+     * Advances the search. Returns the session once a leader has opened it, otherwise null. The caller then owns the
+     * session.
+     */
     @Nullable
     AeronCluster poll() {
         try {
@@ -96,7 +101,7 @@ final class LeaderSearch implements AutoCloseable {
         return null;
     }
 
-    /** Asks anew; fails with the given words where the whole time is over. */
+    /** Starts a new attempt, or throws with the given message if the overall deadline has passed. */
     void askAgain(final String otherwise) {
         final long nowNs = context.nanoClock().nanoTime();
         if (deadline.atNs() - nowNs <= 0) {
@@ -109,12 +114,12 @@ final class LeaderSearch implements AutoCloseable {
         attempt = AeronCluster.asyncConnect(attemptContext);
     }
 
-    /** Whether the whole time is over. */
+    /** Returns whether the overall deadline has passed. */
     boolean isOver() {
         return deadline.isOver(context.nanoClock());
     }
 
-    /** How far the present question has come. */
+    /** Returns the progress of the current attempt. */
     ConnectState state() {
         return switch (attempt.state()) {
             case CREATE_EGRESS_SUBSCRIPTION -> ConnectState.AWAIT_SUBSCRIPTION;
@@ -129,15 +134,15 @@ final class LeaderSearch implements AutoCloseable {
     }
 
     /**
-     * Has the session that was found wait for the next leader as long as for a session, once it is open: an election that has to be
-     * repeated ends none.
+     * Raises the open session's timeout for finding a new leader to at least the connect timeout, so that a repeated
+     * election does not end the session.
      */
     void waitPatientlyForLeaders() {
         final long timeoutNs = Math.max(attemptContext.newLeaderTimeoutNs(), context.connectTimeoutNs());
         attemptContext.newLeaderTimeoutNs(timeoutNs).messageTimeoutNs(timeoutNs);
     }
 
-    /** Why there is no session when the whole time is over. */
+    /** Returns the error message for an expired deadline, with the likely cause for the current step. */
     String timeoutText() {
         final String what = switch (state()) {
             case ADD_SUBSCRIPTION, AWAIT_SUBSCRIPTION, ADD_PUBLICATION ->
@@ -151,26 +156,32 @@ final class LeaderSearch implements AutoCloseable {
         return timeoutText(state(), what);
     }
 
-    /** That there is no session within the whole time. */
+    /** Formats the error message for an expired deadline from a step and its suspected cause. */
     String timeoutText(final ConnectState state, final String what) {
         return "no session with " + context.channel() + " " + deadline.text() + " (" + state + "): "
                 + deadline.cause(beganNs, what);
     }
 
-    /** Gives the present question up; a session that was found stays. */
+    /** Cancels the current attempt. A session that was already returned stays open. */
     @Override
     public void close() {
         CloseHelper.close(context.errorHandler(), attempt);
     }
 
-    /** All where none was reached, or one by one: whoever is reached first would be asked again. */
+    /**
+     * Returns the endpoints for the next attempt: all members if the last attempt reached none, otherwise the next
+     * single member in turn. With the full list, the same member would be reached first again.
+     */
     private String endpointsToAsk() {
         final boolean isReached = credentials.requests() > requestsBefore;
         requestsBefore = credentials.requests();
         return isReached ? members.ingressEndpoint(firstAlone + alone++) : members.ingressEndpoints();
     }
 
-    /** The last question has what is left, so that there is none for which no time is left. Aeron throws at a time that is over. */
+    /**
+     * Returns the timeout of the next attempt. The last attempt gets all the remaining time, so that none is too short
+     * to succeed. The result is positive, because Aeron throws otherwise.
+     */
     private long patience(final long leftNs) {
         return leftNs < 2 * patienceNs ? Math.max(1, leftNs) : patienceNs;
     }
@@ -180,7 +191,7 @@ final class LeaderSearch implements AutoCloseable {
                 + " running and can reach " + responseChannel;
     }
 
-    /** What the media driver said of members that it could not even try. */
+    /** Collects the media driver's errors for members that it could not even try to contact. */
     private void noteUnreachable(final TimeoutException late) {
         for (final Throwable reason : late.getSuppressed()) {
             final String message = reason.getMessage();

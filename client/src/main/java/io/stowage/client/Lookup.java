@@ -14,16 +14,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Questions to the name service, which may take longer to answer than anybody waits. Other threads ask them, so that whoever polls is never
- * held up. All clients of a process share a question and its answer: ten thousand of them ask no more than one does.
+ * Runs DNS look-ups on background threads, so that a slow name server never blocks a polling thread. All clients in a
+ * process share each look-up and its result, so ten thousand clients cause no more look-ups than one.
  */
 final class Lookup {
-    /** An answer is shared for so long. Asking again is cheap: the JVM has a cache of its own. */
+    /** How long a result is reused. Repeating a look-up is cheap, because the JVM has its own cache. */
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long IDLE_THREAD_SECONDS = 3;
 
-    /** A thread for each open question, so that a name which hangs holds up no other. */
+    /** Runs each pending look-up on its own thread, so that one that hangs does not delay the others. */
     static final Executor THREADS = new ThreadPoolExecutor(
             0,
             Integer.MAX_VALUE,
@@ -42,14 +42,16 @@ final class Lookup {
 
     private Lookup() {}
 
-    /** The channel on which the server of a channel can answer. */
+    /**
+     * Determines, in the background, the local channel on which to receive replies from the server at {@code channel}.
+     */
     static Future<String> responseChannel(final String channel) {
         return ask(RESPONSE_CHANNELS, channel, () -> ResponseChannel.forIngress(channel));
     }
 
     /**
-     * Where a name leads; unresolved if nowhere. A name that led somewhere before is known at once, and looked up again meanwhile: ask for
-     * each use, and a host that has moved is found.
+     * Resolves a host name without blocking; the result is unresolved if the look-up fails. A cached address is
+     * returned immediately and refreshed in the background, so call this for each use to pick up address changes.
      */
     static Future<InetSocketAddress> address(final InetSocketAddress name) {
         return AddressCache.shared().socketAddressAsync(name.getHostString(), name.getPort());
@@ -60,15 +62,15 @@ final class Lookup {
         final var _ = address(name);
     }
 
-    /** Whether a name server may have to be asked for a host. */
+    /** Returns whether resolving a host may need a DNS query: false for {@code localhost} and literal addresses. */
     static boolean needsNameService(final String host) {
         return !host.equalsIgnoreCase("localhost") && !isAddress(host);
     }
 
     /**
-     * The answer, or null while there is none.
+     * Returns the result of a look-up, or null while it is running.
      *
-     * @throws StowageException that the question ended with.
+     * @throws StowageException if the look-up failed.
      */
     static <T> @Nullable T poll(final Future<T> answer) {
         return switch (answer.state()) {
@@ -92,7 +94,7 @@ final class Lookup {
     }
 
     static boolean isAddress(final String host) {
-        // Spares most names the exception.
+        // Avoids the cost of an exception for most host names.
         if (host.isEmpty() || (host.indexOf(':') < 0 && !Character.isDigit(host.charAt(0)))) {
             return false;
         }

@@ -1,30 +1,31 @@
 package io.stowage.client;
 
 /**
- * What a member of a cluster said when it was asked whom it follows.
+ * One cluster member's reply to a probe for the current leader.
  *
- * @param member   id.
- * @param endpoint where the caller reaches it by name, host:port.
- * @param leader   the member that it follows, or itself; {@link #NONE}: it did not answer in time.
- * @param term     leadership term of which it has heard last; {@link #NONE} without an answer.
+ * @param member the member id.
+ * @param endpoint the host:port at which the member was probed.
+ * @param leader the id of the leader according to this member, which may be its own; {@link #NONE} if it did not reply
+ *     in time.
+ * @param term the latest leadership term that the member knows; {@link #NONE} if it did not reply.
  */
 public record MemberAnswer(int member, String endpoint, int leader, long term) {
-    /** Where there is no answer. */
+    /** The value of {@code leader} and {@code term} for a member that did not reply. */
     public static final int NONE = -1;
 
     /**
-     * Whether it answered.
+     * Returns whether the member replied.
      *
-     * @return false if it does not run, takes part in an election, or is not reached from here.
+     * @return false if it is down, is taking part in an election, or is unreachable from here.
      */
     public boolean isHeard() {
         return leader != NONE;
     }
 
     /**
-     * Whether it leads, as far as it knows itself.
+     * Returns whether the member considers itself the leader.
      *
-     * @return true also of one that is cut off from the others, until it finds that out.
+     * @return true also for a leader that is partitioned from the others and has not noticed yet.
      */
     public boolean isLeader() {
         return isHeard() && leader == member;

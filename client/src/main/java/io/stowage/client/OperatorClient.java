@@ -11,14 +11,15 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client of an operator: topology, the life of nodes and chunks, configuration, and queries.
+ * The non-blocking client for administration: it changes the topology, adds and removes nodes and chunks, sets the
+ * configuration, and runs queries.
  *
- * <p>Drive it by calling {@link #poll()} in a duty cycle, or give it to an {@code AgentInvoker} or {@code AgentRunner}.
- * Commands return a positive correlation id, or a negative {@link OfferCode} when nothing was sent; they never block. The
- * answers are told to the {@link OperatorListener} from {@link #poll()}. It reconnects, and follows the leader of a cluster, by
- * itself. Not thread-safe.
+ * <p>Call {@link #poll()} in a duty cycle, or run the client with an {@code AgentInvoker} or {@code AgentRunner}. A
+ * command never blocks; it returns a positive correlation id, or a negative {@link OfferCode} if nothing was sent.
+ * {@link #poll()} delivers the replies to the {@link OperatorListener}. The client reconnects and follows leader
+ * changes automatically. Not thread-safe.
  *
- * <p>For calls that wait for their answer there is {@link io.stowage.client.blocking.BlockingOperator}.
+ * <p>For calls that wait for their reply, use {@link io.stowage.client.blocking.BlockingOperator}.
  */
 public final class OperatorClient extends OperatorCommands implements Agent, AutoCloseable {
     private final SessionLink link;
@@ -45,13 +46,14 @@ public final class OperatorClient extends OperatorCommands implements Agent, Aut
     }
 
     /**
-     * Starts to connect: {@link #poll()} the client until it {@link #isConnected()}. It goes on trying by itself.
+     * Starts connecting without blocking. Call {@link #poll()} until {@link #isConnected()} returns true; the client
+     * retries automatically.
      *
-     * @param session          how to reach the server; its role is {@code OPERATOR} unless told otherwise.
-     * @param requestTimeoutNs after which the outcome of a command counts as unknown, nanoseconds.
-     * @param listener         called from {@link #poll()}.
+     * @param session the connection settings; their role is {@code OPERATOR} by default.
+     * @param requestTimeoutNs the time after which an unanswered command ends with an unknown outcome, in nanoseconds.
+     * @param listener the listener, which is called from {@link #poll()}.
      * @return a client that is not connected yet.
-     * @throws StowageException if the context is not valid, or no media driver is there.
+     * @throws StowageException if the context is not valid, or no media driver is running.
      */
     public static OperatorClient asyncConnect(
             final SessionContext session, final long requestTimeoutNs, final OperatorListener listener) {
@@ -59,13 +61,14 @@ public final class OperatorClient extends OperatorCommands implements Agent, Aut
     }
 
     /**
-     * Connects and waits until commands are taken, with the idle strategy of the context.
+     * Connects and blocks until the client accepts commands. Waits with the idle strategy of the context.
      *
-     * @param session          how to reach the server; its role is {@code OPERATOR} unless told otherwise.
-     * @param requestTimeoutNs for this call, and after which the outcome of a command counts as unknown, nanoseconds.
-     * @param listener         called from {@link #poll()}, and during this call.
-     * @return a client that is connected.
-     * @throws StowageException in one line what is wrong and what to do.
+     * @param session the connection settings; their role is {@code OPERATOR} by default.
+     * @param requestTimeoutNs the timeout of this call, and the time after which an unanswered command ends with an
+     *     unknown outcome, in nanoseconds.
+     * @param listener the listener, which is called from {@link #poll()} and during this call.
+     * @return a connected client.
+     * @throws StowageException if the connection is refused or times out; the message gives the cause and the remedy.
      */
     public static OperatorClient connect(
             final SessionContext session, final long requestTimeoutNs, final OperatorListener listener) {
@@ -90,9 +93,9 @@ public final class OperatorClient extends OperatorCommands implements Agent, Aut
     }
 
     /**
-     * One step of the duty cycle: session, replies, timeouts.
+     * Runs one step of the duty cycle: maintains the session, delivers replies and checks timeouts.
      *
-     * @return how much was done; 0 for nothing.
+     * @return the amount of work done; 0 if idle.
      */
     public int poll() {
         // A command that has timed out must not be resent to a new leader.
@@ -114,43 +117,38 @@ public final class OperatorClient extends OperatorCommands implements Agent, Aut
         close();
     }
 
-    /**
-     * Whether a session is open.
-     *
-     * @return true while commands are taken.
-     */
+    /** {@return whether a session is open, so that commands can be sent} */
     public boolean isConnected() {
         return link.isOpen();
     }
 
     /**
-     * The step that is due for a session to be open.
+     * Returns the progress of connecting.
      *
-     * @return of the try under way; {@code DONE} while {@link #isConnected()}, {@code FAILED} between two tries and after the end.
+     * @return the step of the current attempt; {@code DONE} while {@link #isConnected()}; {@code FAILED} between
+     *     attempts and after the client has stopped.
      */
     public ConnectState connectState() {
         return link.connectState();
     }
 
-    /**
-     * Whether {@link #close()} was called.
-     *
-     * @return true from then on.
-     */
+    /** {@return whether {@link #close()} has been called} */
     public boolean isClosed() {
         return link.isClosed();
     }
 
     /**
-     * The cluster that this client talks to.
+     * Returns the UUID of the server's cluster.
      *
-     * @return its UUID; all zeros before the first session, unless told in the context.
+     * @return the UUID; all zeros before the first session, unless it was set in the context.
      */
     public UUID clusterId() {
         return new UUID(link.identity().clusterHigh(), link.identity().clusterLow());
     }
 
-    /** Ends the session; what is in flight ends with an unknown outcome. A shared Aeron stays open. Idempotent. */
+    /**
+     * Closes the session. Commands in flight end with an unknown outcome. A shared Aeron client stays open. Idempotent.
+     */
     @Override
     public void close() {
         if (!link.isClosed()) {
@@ -162,7 +160,7 @@ public final class OperatorClient extends OperatorCommands implements Agent, Aut
     @Override
     long send(final long correlationId, final DirectBuffer frame, final int offset, final int length) {
         if (pending.hasRepeats()) {
-            // What was sent before comes first: a later command may undo it.
+            // Keep the order: resend earlier commands first, because this one may undo them.
             return OfferCode.BACK_PRESSURED;
         }
         final long code = link.offer(frame, offset, length);
@@ -197,7 +195,7 @@ public final class OperatorClient extends OperatorCommands implements Agent, Aut
 
         @Override
         public void onLeaderChange(final StowageClient session) {
-            // The listener may send: that is none of what was sent before.
+            // Collect the lost commands first, so that those which the listener sends now are not among them.
             final LongArrayList lost = pending.takeLost();
             listener.onLeaderChange(session.leaderMember());
             pending.endUnknown(lost);

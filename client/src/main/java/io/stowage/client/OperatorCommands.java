@@ -63,9 +63,15 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** What an operator can send, message by message; {@link OperatorClient} carries it. */
+/**
+ * Encodes the commands and queries of an operator, with one method for each message. {@link OperatorClient} sends them
+ * and tracks their replies.
+ */
 abstract sealed class OperatorCommands permits OperatorClient {
-    /** Chunks that {@link #removeChunks} takes: so many fit through the smallest channel. */
+    /**
+     * The maximum number of chunks in one call of {@link #removeChunks}. A command of that size fits the smallest
+     * channel.
+     */
     public static final int MAX_CHUNKS_OF_A_SET = 1_000;
 
     private final CommandIdentity identity;
@@ -80,17 +86,20 @@ abstract sealed class OperatorCommands permits OperatorClient {
         this.identity = identity;
     }
 
-    /** Offers a frame, and follows it to its end if it was taken. */
+    /**
+     * Offers a frame and, if it is accepted, tracks it until its reply or timeout. Returns the correlation id, or a
+     * negative {@link OfferCode}.
+     */
     abstract long send(long correlationId, DirectBuffer frame, int offset, int length);
 
     /**
-     * Sends any command or query that was encoded elsewhere: fills in cluster, correlation id and role of its header, and
-     * leaves sender and incarnation as they are. Other replies than those of {@link OperatorListener} come to
-     * {@link OperatorListener#onReplyFrame}.
+     * Sends a command or query that the caller has encoded. Overwrites the correlation id and role in its header, and
+     * sets the cluster UUID if that is zero; sender and incarnation are unchanged. Use
+     * {@link OperatorListener#onReplyFrame} to decode replies that have no callback of their own.
      *
-     * @param frame  with the frame.
-     * @param offset of its message header, bytes.
-     * @param length of the frame, bytes.
+     * @param frame the buffer that holds the frame.
+     * @param offset the byte offset of its message header.
+     * @param length the length of the frame in bytes.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long offerCommand(final MutableDirectBuffer frame, final int offset, final int length) {
@@ -106,14 +115,15 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks for locations on behalf of an extent manager, where the server allows it.
+     * Requests chunks and space for new extents on behalf of an extent manager, if the server allows that.
      *
-     * @param request     of at least one item.
-     * @param em          extent manager id.
-     * @param incarnation of the extent manager.
-     * @param version     space version.
+     * @param request a request with at least one item.
+     * @param em the extent manager's id.
+     * @param incarnation the extent manager's incarnation.
+     * @param version the space version under which to reserve.
      * @return the correlation id, or a negative {@link OfferCode}.
-     * @apiNote For operator tools. A service that stores data uses {@link io.stowage.client.keeper.ExtentKeeper#allocate}.
+     * @apiNote For operator tools. A service that stores data uses
+     *     {@link io.stowage.client.keeper.ExtentKeeper#allocate}.
      */
     public long reserveForAllocation(
             final ReserveRequest request, final int em, final long incarnation, final long version) {
@@ -126,14 +136,14 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Gives back locations on behalf of an extent manager, where the server allows it.
+     * Releases reserved segments on behalf of an extent manager, if the server allows that.
      *
-     * @param em           extent manager id.
-     * @param incarnation  of the extent manager.
-     * @param version      space version that reserved them.
-     * @param spaceClass   number of {@link io.stowage.client.space.SpaceClass}.
-     * @param segmentBytes nominal bytes of each.
-     * @param chunks       ids, one a segment.
+     * @param em the extent manager's id.
+     * @param incarnation the extent manager's incarnation.
+     * @param version the space version under which they were reserved.
+     * @param spaceClass the {@link io.stowage.client.space.SpaceClass} number.
+     * @param segmentBytes the nominal size of each segment.
+     * @param chunks the chunk id of each segment.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long freeForAllocation(
@@ -150,10 +160,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Makes an extent manager known, on its behalf, where the server allows it.
+     * Registers an extent manager on its behalf, if the server allows that.
      *
-     * @param em          extent manager id.
-     * @param incarnation of the extent manager.
+     * @param em the extent manager's id.
+     * @param incarnation the extent manager's incarnation.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long connectEm(final int em, final long incarnation) {
@@ -163,13 +173,13 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Makes a node known; idempotent by its address.
+     * Registers a node. Idempotent for the same IP address.
      *
-     * @param ip data IP.
-     * @param name host name.
-     * @param zone zone.
-     * @param rack rack in the zone.
-     * @param brick chassis in the rack; empty: none.
+     * @param ip the node's IP address on the data network.
+     * @param name the host name.
+     * @param zone the zone name.
+     * @param rack the name of the rack within the zone.
+     * @param brick the name of the chassis within the rack; empty for none.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long registerNode(
@@ -179,12 +189,12 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Moves a node with all its chunks to another place.
+     * Moves a node, with all its chunks, to another position in the topology.
      *
-     * @param node id.
-     * @param zone zone.
-     * @param rack rack in the zone.
-     * @param brick chassis in the rack; empty: none.
+     * @param node the node id.
+     * @param zone the zone name.
+     * @param rack the name of the rack within the zone.
+     * @param brick the name of the chassis within the rack; empty for none.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long moveNode(final int node, final String zone, final String rack, final String brick) {
@@ -196,10 +206,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Gives a node another host name. Servers know it from level 2 of the rules on.
+     * Changes a node's host name. Needs feature level 2.
      *
-     * @param node id.
-     * @param name new host name.
+     * @param node the node id.
+     * @param name the new host name.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long renameNode(final int node, final String name) {
@@ -207,9 +217,9 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Forgets a node that has no chunks.
+     * Removes a node that has no chunks.
      *
-     * @param node id.
+     * @param node the node id.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long removeNode(final int node) {
@@ -217,11 +227,11 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Puts a node into maintenance or takes it out.
+     * Starts or ends the maintenance of a node.
      *
-     * @param node id.
-     * @param untilMs end, milliseconds of the log's clock; 0: until told.
-     * @param on into or out of.
+     * @param node the node id.
+     * @param untilMs the end time, in milliseconds of the log's clock; 0 for no end time.
+     * @param on true to start maintenance, false to end it.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long maintenance(final int node, final long untilMs, final boolean on) {
@@ -229,9 +239,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Has the leader of a cluster let another member lead; which one, the others elect. The session goes on there.
+     * Requests that a cluster's leader step down. The other members elect a new leader, with which the session
+     * continues.
      *
-     * @param member id of the one that leads.
+     * @param member the id of the current leader.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long handOver(final int member) {
@@ -239,13 +250,13 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Makes a chunk known; idempotent by address and port; an unknown node is created.
+     * Registers a chunk, and its node if that is unknown. Idempotent for the same IP address and port.
      *
-     * @param ip data IP of its node.
-     * @param capabilities bits of what its software can do.
-     * @param rawCapacityBytes for the licence; 0: not known yet.
-     * @param port of the chunk.
-     * @param pool name of the storage pool; empty: the default one.
+     * @param ip the node's IP address on the data network.
+     * @param capabilities the bit mask of features that the chunk's software supports.
+     * @param rawCapacityBytes the raw capacity, which counts against the licence; 0 if not known yet.
+     * @param port the chunk's port.
+     * @param pool the name of the storage pool; empty for the default pool.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long registerChunk(
@@ -254,14 +265,15 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Makes a chunk known under the id that it had, where the state was started afresh; elsewhere ids are given, not chosen.
+     * Registers a chunk under its previous id, after the server's state was started afresh. Normally the server assigns
+     * the ids.
      *
-     * @param had id that extent managers know it by; 0: it is new.
-     * @param ip data IP of its node.
-     * @param capabilities bits of what its software can do.
-     * @param rawCapacityBytes for the licence; 0: not known yet.
-     * @param port of the chunk.
-     * @param pool name of the storage pool; empty: the default one.
+     * @param had the id by which extent managers know the chunk; 0 for a new chunk.
+     * @param ip the node's IP address on the data network.
+     * @param capabilities the bit mask of features that the chunk's software supports.
+     * @param rawCapacityBytes the raw capacity, which counts against the licence; 0 if not known yet.
+     * @param port the chunk's port.
+     * @param pool the name of the storage pool; empty for the default pool.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long registerChunk(
@@ -280,9 +292,9 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Starts the evacuation of a chunk.
+     * Starts draining a chunk for removal.
      *
-     * @param chunk id.
+     * @param chunk the chunk id.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long removeChunk(final int chunk) {
@@ -290,11 +302,12 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Starts the evacuation of a set of chunks at once, so that none takes what leaves another. Needs level 3 of the rules.
+     * Starts draining several chunks together, so that no segment moves from one of them to another. Needs feature
+     * level 3.
      *
-     * @param chunks ids, 1,000 at most.
+     * @param chunks the chunk ids; at most 1,000.
      * @return the correlation id, or a negative {@link OfferCode}.
-     * @throws IllegalArgumentException if they are more.
+     * @throws IllegalArgumentException if there are more than 1,000.
      */
     public long removeChunks(final Collection<Integer> chunks) {
         if (chunks.size() > MAX_CHUNKS_OF_A_SET) {
@@ -308,9 +321,9 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Takes a chunk back into use.
+     * Cancels the drain of a chunk and returns it to service.
      *
-     * @param chunk id.
+     * @param chunk the chunk id.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long cancelRemoval(final int chunk) {
@@ -318,10 +331,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Removes an evacuated chunk.
+     * Removes a chunk that has been drained.
      *
-     * @param chunk id.
-     * @param removeNode whether to remove the node too when this was its last chunk.
+     * @param chunk the chunk id.
+     * @param removeNode whether to remove the node too if this was its last chunk.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long completeRemoval(final int chunk, final boolean removeNode) {
@@ -329,10 +342,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Sets or clears the sub-health isolation of a chunk.
+     * Sets or clears a chunk's {@code SUBHEALTH} isolation, which excludes it from placement.
      *
-     * @param chunk id.
-     * @param on isolate or not.
+     * @param chunk the chunk id.
+     * @param on true to isolate the chunk, false to end its isolation.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long isolate(final int chunk, final boolean on) {
@@ -340,9 +353,9 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Creates a storage pool; idempotent by name.
+     * Creates a storage pool. Idempotent for the same name.
      *
-     * @param name of the pool.
+     * @param name the pool name.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long createPool(final String name) {
@@ -352,7 +365,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     /**
      * Removes an empty storage pool.
      *
-     * @param pool id.
+     * @param pool the pool id.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long removePool(final int pool) {
@@ -360,10 +373,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Moves a chunk without segments to another pool.
+     * Moves a chunk that holds no segments to another pool.
      *
-     * @param chunk id.
-     * @param pool id.
+     * @param chunk the chunk id.
+     * @param pool the id of the new pool.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long moveChunk(final int chunk, final int pool) {
@@ -371,9 +384,9 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Forgets an extent manager with all it holds and reserved.
+     * Removes an extent manager, and drops its reported and reserved space from the accounting.
      *
-     * @param em id.
+     * @param em the extent manager's id.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long removeEm(final int em) {
@@ -381,9 +394,9 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Stops or resumes migration for balance.
+     * Pauses or resumes the moves that balance the pools.
      *
-     * @param on pause or resume.
+     * @param on true to pause, false to resume.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long pauseRebalance(final boolean on) {
@@ -391,10 +404,11 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Tells the hours of the day in which balance may run.
+     * Sets the daily time window in which balancing may run.
      *
-     * @param startMinute first minute of the day, UTC.
-     * @param endMinute minute after the last; equal to the start: always.
+     * @param startMinute the start, in minutes after midnight UTC.
+     * @param endMinute the exclusive end, in minutes after midnight UTC; if equal to the start, balancing may always
+     *     run.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long rebalanceWindow(final int startMinute, final int endMinute) {
@@ -402,12 +416,13 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * The same for some days of the week, and in another time zone.
+     * Sets the time window in which balancing may run, with days of the week and a time zone.
      *
-     * @param startMinute first minute of the day.
-     * @param endMinute minute after the last; equal to the start: 24 hours.
-     * @param days on which the window opens, a bit each from Monday as the lowest; 0: all.
-     * @param offsetMinutes by which the time of day is ahead of UTC.
+     * @param startMinute the start, in minutes after local midnight.
+     * @param endMinute the exclusive end, in minutes after local midnight; if equal to the start, the window lasts 24
+     *     hours.
+     * @param days the bit mask of the days on which the window opens, with Monday as bit 0; 0 for every day.
+     * @param offsetMinutes the number of minutes by which local time is ahead of UTC.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long rebalanceWindow(final int startMinute, final int endMinute, final int days, final int offsetMinutes) {
@@ -419,10 +434,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Has balance take nothing from a chunk and give nothing to it.
+     * Excludes a chunk from balancing, both as a source and as a destination.
      *
-     * @param chunk id.
-     * @param on false: it takes part again.
+     * @param chunk the chunk id.
+     * @param on true to exclude the chunk, false to include it again.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long leaveOutOfBalance(final int chunk, final boolean on) {
@@ -430,9 +445,9 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Says that a silent chunk is lost.
+     * Declares an unresponsive chunk lost, so that its segments count as missing without further delay.
      *
-     * @param chunk id.
+     * @param chunk the chunk id.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long declareLost(final int chunk) {
@@ -440,10 +455,11 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Holds capabilities back, or lets them go.
+     * Places or releases a hold on chunk capabilities. A held capability is not activated even if every chunk supports
+     * it.
      *
-     * @param capabilities bits.
-     * @param on hold or let go.
+     * @param capabilities the bit mask of capabilities.
+     * @param on true to place the hold, false to release it.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long holdCapability(final long capabilities, final boolean on) {
@@ -451,11 +467,12 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Holds capabilities of chunks or of extent managers back, or lets them go.
+     * Places or releases a hold on capabilities of chunks or of extent managers. A held capability is not activated
+     * even if all of them support it.
      *
-     * @param capabilities     bits.
-     * @param on               hold or let go.
-     * @param ofExtentManagers those of extent managers; else of chunks.
+     * @param capabilities the bit mask of capabilities.
+     * @param on true to place the hold, false to release it.
+     * @param ofExtentManagers true for the capabilities of extent managers, false for those of chunks.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long holdCapability(final long capabilities, final boolean on, final boolean ofExtentManagers) {
@@ -466,9 +483,9 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks which nodes the node of a chunk probes.
+     * Queries the peers that a chunk's node should probe to monitor the network.
      *
-     * @param chunk id.
+     * @param chunk the chunk id.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long findPeers(final int chunk) {
@@ -476,12 +493,12 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Tells the licence.
+     * Sets the licence limits.
      *
-     * @param maxNodes 0: without limit.
-     * @param maxChunks 0: without limit.
-     * @param maxRawBytes 0: without limit.
-     * @param expiryMs milliseconds of the log's clock; 0: never.
+     * @param maxNodes the maximum number of nodes; 0 for no limit.
+     * @param maxChunks the maximum number of chunks; 0 for no limit.
+     * @param maxRawBytes the maximum raw capacity; 0 for no limit.
+     * @param expiryMs the expiry time, in milliseconds of the log's clock; 0 for never.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long licence(final long maxNodes, final long maxChunks, final long maxRawBytes, final long expiryMs) {
@@ -493,13 +510,15 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Tells where the members of a cluster shall run. Who moves stops by itself, and is started there.
+     * Sets the host on which each cluster member should run. A member whose host changes shuts itself down, and must
+     * then be started on the new host.
      *
-     * @param generation of the list, above that of the list known; the same list may be told again.
-     * @param hosts      by member, all members: where its name leads, without a port; empty: to where the name itself leads. At most 128
-     *                   bytes each.
+     * @param generation the version of the list, which must be higher than the current one unless the same list is sent
+     *     again.
+     * @param hosts for every member id, the host to which the member's configured name should resolve, without a port
+     *     and at most 128 bytes long; empty to resolve the name normally.
      * @return the correlation id, or a negative {@link OfferCode}.
-     * @throws IllegalArgumentException if a host is longer.
+     * @throws IllegalArgumentException if a host is longer than 128 bytes.
      */
     public long memberList(final long generation, final Map<Integer, String> hosts) {
         final SetMemberListEncoder list = begin(new SetMemberListEncoder()).generation(generation);
@@ -509,10 +528,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Changes what the cluster must agree on.
+     * Changes a cluster-wide setting.
      *
-     * @param key what.
-     * @param value in the unit of the key.
+     * @param key the setting.
+     * @param value the new value, in the setting's unit.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long configure(final ConfigKey key, final long value) {
@@ -520,11 +539,11 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks for space by term, per chunk and tier.
+     * Queries one page of the space accounting for each chunk and tier.
      *
-     * @param chunk id; 0: all.
-     * @param after answer the entries behind this id; 0: from the start.
-     * @param pageSize at most so many entries; 0: as many as fit.
+     * @param chunk a chunk id, or 0 for all chunks.
+     * @param after the {@code next()} value of the previous page, or 0 for the first page.
+     * @param pageSize the maximum number of entries, or 0 for as many as fit.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long querySpace(final int chunk, final int after, final int pageSize) {
@@ -532,10 +551,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks for the chunks.
+     * Queries one page of the chunks.
      *
-     * @param after answer the entries behind this id; 0: from the start.
-     * @param pageSize at most so many entries; 0: as many as fit.
+     * @param after the {@code next()} value of the previous page, or 0 for the first page.
+     * @param pageSize the maximum number of entries, or 0 for as many as fit.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long queryChunks(final int after, final int pageSize) {
@@ -543,10 +562,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks for the nodes.
+     * Queries one page of the nodes.
      *
-     * @param after answer the entries behind this id; 0: from the start.
-     * @param pageSize at most so many entries; 0: as many as fit.
+     * @param after the {@code next()} value of the previous page, or 0 for the first page.
+     * @param pageSize the maximum number of entries, or 0 for as many as fit.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long queryNodes(final int after, final int pageSize) {
@@ -554,10 +573,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks for the extent managers.
+     * Queries one page of the extent managers.
      *
-     * @param after answer the entries behind this id; 0: from the start.
-     * @param pageSize at most so many entries; 0: as many as fit.
+     * @param after the {@code next()} value of the previous page, or 0 for the first page.
+     * @param pageSize the maximum number of entries, or 0 for as many as fit.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long queryEms(final int after, final int pageSize) {
@@ -565,10 +584,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks for the storage pools.
+     * Queries one page of the storage pools.
      *
-     * @param after answer the entries behind this id; 0: from the start.
-     * @param pageSize at most so many entries; 0: as many as fit.
+     * @param after the {@code next()} value of the previous page, or 0 for the first page.
+     * @param pageSize the maximum number of entries, or 0 for as many as fit.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long queryPools(final int after, final int pageSize) {
@@ -576,10 +595,10 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks for zones, racks and bricks.
+     * Queries one page of the zones, racks and bricks.
      *
-     * @param after answer the entries behind this id; 0: from the start.
-     * @param pageSize at most so many entries; 0: as many as fit.
+     * @param after the {@code next()} value of the previous page, or 0 for the first page.
+     * @param pageSize the maximum number of entries, or 0 for as many as fit.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long queryTopology(final int after, final int pageSize) {
@@ -587,7 +606,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks for health and sums of the cluster.
+     * Queries the cluster's health and totals.
      *
      * @return the correlation id, or a negative {@link OfferCode}.
      */
@@ -596,7 +615,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks for the hash over the whole state.
+     * Queries the hash of the server's whole replicated state.
      *
      * @return the correlation id, or a negative {@link OfferCode}.
      */
@@ -605,7 +624,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks for the configuration of the cluster.
+     * Queries the cluster-wide settings.
      *
      * @return the correlation id, or a negative {@link OfferCode}.
      */
@@ -614,7 +633,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks for the licence and what is used of it.
+     * Queries the licence limits and the current usage.
      *
      * @return the correlation id, or a negative {@link OfferCode}.
      */
@@ -623,7 +642,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks where the members of a cluster shall run.
+     * Queries the host on which each cluster member should run.
      *
      * @return the correlation id, or a negative {@link OfferCode}.
      */
@@ -632,7 +651,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks what chunks and extent managers cannot settle by themselves.
+     * Queries the faults of chunks and extent managers that need an operator's attention.
      *
      * @return the correlation id, or a negative {@link OfferCode}.
      */
@@ -641,9 +660,9 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks what the removal of a chunk would take.
+     * Queries what draining a chunk would require, without starting the drain.
      *
-     * @param chunk id.
+     * @param chunk the chunk id.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long queryRemoval(final int chunk) {
@@ -651,9 +670,9 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks for the open reservations of an extent manager.
+     * Queries the outstanding reservations of an extent manager.
      *
-     * @param em id.
+     * @param em the extent manager's id.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long queryReservations(final int em) {
@@ -661,17 +680,18 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Asks what each pool could lose and still rebuild, and what is kept for it.
+     * Queries one page of the rebuild headroom: which failures each pool has enough free space to rebuild from, and how
+     * much space is set aside for that.
      *
-     * @param after answer the entries behind this one; 0: from the start.
-     * @param pageSize at most so many entries; 0: as many as fit.
+     * @param after the {@code next()} value of the previous page, or 0 for the first page.
+     * @param pageSize the maximum number of entries, or 0 for as many as fit.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long queryHeadroom(final int after, final int pageSize) {
         return send(begin(new HeadroomQueryEncoder()).after(after).pageSize(pageSize));
     }
 
-    /** Begins a message that this operator sends; its fields are still zero. */
+    /** Starts encoding a message: zeroes its fields, and writes this operator's header with a new correlation id. */
     private <E extends MessageEncoderFlyweight> E begin(final E message) {
         return address(Blank.message(message, buffer, messageHeader));
     }
@@ -691,7 +711,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
         return value ? BooleanType.TRUE : BooleanType.FALSE;
     }
 
-    /** SBE would throw an index error that tells nothing. */
+    /** Checks the length of a name, because SBE would only throw an unhelpful index error. */
     private static String name(final String value) {
         if (value.getBytes(StandardCharsets.UTF_8).length > Protocol.MAX_NAME_LENGTH) {
             throw new IllegalArgumentException(

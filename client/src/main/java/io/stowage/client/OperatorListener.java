@@ -20,19 +20,21 @@ import io.stowage.codecs.TroublesReplyDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * What an operator hears. Every command and query ends in exactly one call. Flyweights are valid only during the call; pages
- * of listings say with {@code next()} behind which id to ask again, 0 meaning that that was all.
+ * Receives the replies, events and connection changes of an {@code OperatorClient}. Every command and query completes
+ * with exactly one result callback. Decoders are valid only during the call.
+ *
+ * <p>In a paged reply, {@code next()} is the value to pass as {@code after} for the next page, or 0 on the last page.
  */
 public interface OperatorListener {
     /**
-     * Before any reply is decoded.
+     * Called with each raw reply before it is decoded.
      *
-     * @param correlationId of the command.
-     * @param templateId    of the reply.
-     * @param buffer        with the frame; valid only during the call.
-     * @param offset        of its message header, bytes.
-     * @param length        of the frame, bytes.
-     * @return true if the listener took it: none of the other methods is called then.
+     * @param correlationId the id of the command or query.
+     * @param templateId the SBE template id of the reply.
+     * @param buffer the buffer that holds the frame; valid only during the call.
+     * @param offset the byte offset of its message header.
+     * @param length the length of the frame in bytes.
+     * @return true if the listener has handled the reply, in which case no other callback is made for it.
      */
     default boolean onReplyFrame(
             final long correlationId,
@@ -44,15 +46,15 @@ public interface OperatorListener {
     }
 
     /**
-     * A command ended, or a query was refused.
+     * Called when a command has completed or a query was refused.
      *
-     * @param correlationId of the command.
-     * @param result        how.
-     * @param reason        what stands behind it.
-     * @param expected      figure of the reason.
-     * @param found         figure of the reason.
-     * @param position      log position.
-     * @param id            node, chunk or pool that the reply names; 0: none.
+     * @param correlationId the id of the command or query.
+     * @param result the result code.
+     * @param reason the detailed reason for the result.
+     * @param expected the value that the server expected or required; its meaning depends on the reason.
+     * @param found the value that the server found; its meaning depends on the reason.
+     * @param position the log position of the reply.
+     * @param id the id of the node, chunk or pool that the reply refers to; 0 if none.
      */
     default void onReply(
             final long correlationId,
@@ -64,196 +66,199 @@ public interface OperatorListener {
             final int id) {}
 
     /**
-     * No reply came in time, the session was lost, or another leader took over: whether the command took effect is not known.
+     * Called when a command's outcome is unknown, because it timed out, the session was lost, or the leader changed.
+     * The command may or may not have taken effect.
      *
-     * @param correlationId of the command.
+     * @param correlationId the id of the command or query.
      */
     default void onUnknown(final long correlationId) {}
 
     /**
-     * Space by term.
+     * Called with the space accounting for each chunk and tier.
      *
-     * @param correlationId of the query.
-     * @param reply         one page.
+     * @param correlationId the id of the query.
+     * @param reply one page of the result.
      */
     default void onSpace(final long correlationId, final SpaceReplyDecoder reply) {}
 
     /**
-     * Chunks.
+     * Called with the reply to a query for chunks.
      *
-     * @param correlationId of the query.
-     * @param reply         one page.
+     * @param correlationId the id of the query.
+     * @param reply one page of the result.
      */
     default void onChunks(final long correlationId, final ChunksReplyDecoder reply) {}
 
     /**
-     * Nodes.
+     * Called with the reply to a query for nodes.
      *
-     * @param correlationId of the query.
-     * @param reply         one page.
+     * @param correlationId the id of the query.
+     * @param reply one page of the result.
      */
     default void onNodes(final long correlationId, final NodesReplyDecoder reply) {}
 
     /**
-     * Extent managers.
+     * Called with the reply to a query for extent managers.
      *
-     * @param correlationId of the query.
-     * @param reply         one page.
+     * @param correlationId the id of the query.
+     * @param reply one page of the result.
      */
     default void onEms(final long correlationId, final EmsReplyDecoder reply) {}
 
     /**
-     * Pools.
+     * Called with the reply to a query for pools.
      *
-     * @param correlationId of the query.
-     * @param reply         one page.
+     * @param correlationId the id of the query.
+     * @param reply one page of the result.
      */
     default void onPools(final long correlationId, final PoolsReplyDecoder reply) {}
 
     /**
-     * Zones, racks and bricks.
+     * Called with the reply to a query for zones, racks and bricks.
      *
-     * @param correlationId of the query.
-     * @param reply         one page.
+     * @param correlationId the id of the query.
+     * @param reply one page of the result.
      */
     default void onTopology(final long correlationId, final TopologyReplyDecoder reply) {}
 
     /**
-     * Health and sums of the cluster.
+     * Called with the cluster's health and totals.
      *
-     * @param correlationId of the query.
-     * @param reply         all of it.
+     * @param correlationId the id of the query.
+     * @param reply the complete status.
      */
     default void onStatus(final long correlationId, final StatusReplyDecoder reply) {}
 
     /**
-     * Hash over the whole state.
+     * Called with the hash of the server's whole replicated state.
      *
-     * @param correlationId of the query.
-     * @param hash          at the position.
-     * @param position      log position.
+     * @param correlationId the id of the query.
+     * @param hash the state hash.
+     * @param position the log position at which the hash was computed.
      */
     default void onStateHash(final long correlationId, final long hash, final long position) {}
 
     /**
-     * Configuration of the cluster.
+     * Called with the cluster-wide settings.
      *
-     * @param correlationId of the query.
-     * @param reply         all keys.
+     * @param correlationId the id of the query.
+     * @param reply the values of all settings.
      */
     default void onConfig(final long correlationId, final ConfigReplyDecoder reply) {}
 
     /**
-     * The licence.
+     * Called with the reply to a licence query.
      *
-     * @param correlationId of the query.
-     * @param reply         limits and use.
+     * @param correlationId the id of the query.
+     * @param reply the limits and the current usage.
      */
     default void onLicence(final long correlationId, final LicenceReplyDecoder reply) {}
 
     /**
-     * Where the members of the cluster shall run.
+     * Called with the host on which each cluster member should run.
      *
-     * @param correlationId of the query.
-     * @param reply         the list.
+     * @param correlationId the id of the query.
+     * @param reply the member list.
      */
     default void onMemberList(final long correlationId, final MemberListReplyDecoder reply) {}
 
     /**
-     * What chunks and extent managers cannot settle by themselves.
+     * Called with the faults of chunks and extent managers that need an operator's attention.
      *
-     * @param correlationId of the query.
-     * @param reply         all troubles.
+     * @param correlationId the id of the query.
+     * @param reply all current faults.
      */
     default void onTroubles(final long correlationId, final TroublesReplyDecoder reply) {}
 
     /**
-     * What each pool could lose.
+     * Called with the rebuild headroom of the pools: which failures they have enough free space to rebuild from.
      *
-     * @param correlationId of the query.
-     * @param reply         one page.
+     * @param correlationId the id of the query.
+     * @param reply one page of the result.
      */
     default void onHeadroom(final long correlationId, final HeadroomReplyDecoder reply) {}
 
     /**
-     * Open reservations of an extent manager.
+     * Called with the outstanding reservations of an extent manager.
      *
-     * @param correlationId of the query.
-     * @param reply         by version.
+     * @param correlationId the id of the query.
+     * @param reply the reservations, grouped by space version.
      */
     default void onReservations(final long correlationId, final ReservationsReplyDecoder reply) {}
 
     /**
-     * What the removal of a chunk would take.
+     * Called with the reply to a query about what draining a chunk would require.
      *
-     * @param correlationId of the query.
-     * @param reply         the drain contract.
+     * @param correlationId the id of the query.
+     * @param reply the data to move, and whether the other chunks can take it.
      */
     default void onRemoval(final long correlationId, final RemovalReplyDecoder reply) {}
 
     /**
-     * Locations that were reserved for an extent manager.
+     * Called with the chunks that were reserved on behalf of an extent manager.
      *
-     * @param correlationId of the command.
-     * @param reply         item by item.
+     * @param correlationId the id of the command.
+     * @param reply the result for each item of the request.
      */
     default void onReserved(final long correlationId, final ReserveForAllocationReplyDecoder reply) {}
 
     /**
-     * The topology has changed. Events are lost during a disconnection or a leader change: query the state afterwards.
+     * Called when the topology has changed. Events are lost during a disconnection or a leader change, so query the
+     * state afterwards.
      *
      * @param topologyVersion the new topology version.
-     * @param nodeMapVersion  the version of the set of nodes.
+     * @param nodeMapVersion the version of the set of nodes.
      */
     default void onTopologyChanged(final long topologyVersion, final long nodeMapVersion) {}
 
     /**
-     * The topology has been unchanged for {@code TOPOLOGY_STABLE_MS}. Needs feature level 4.
+     * Called when the topology has been unchanged for {@code TOPOLOGY_STABLE_MS}. Needs feature level 4.
      *
      * @param topologyVersion the version that is stable.
-     * @param nodeMapVersion  the version of the set of nodes.
+     * @param nodeMapVersion the version of the set of nodes.
      */
     default void onTopologyStable(final long topologyVersion, final long nodeMapVersion) {}
 
     /**
-     * The maintenance of a node has started, has ended, or has a new end time, whoever caused it. Needs feature level 4.
+     * Called when a node's maintenance starts, ends or gets a new end time, regardless of which client caused it. Needs
+     * feature level 4.
      *
-     * @param node    the node id.
-     * @param isOn    whether the node is in maintenance now.
+     * @param node the node id.
+     * @param isOn whether the node is in maintenance now.
      * @param untilMs the end time, in milliseconds of the log's clock; 0 if there is none.
      */
     default void onMaintenanceChanged(final int node, final boolean isOn, final long untilMs) {}
 
     /**
-     * Called for every event, after its own method if it has one.
+     * Called with the raw frame of every event, after the event's specific callback if it has one.
      *
-     * @param templateId of the message.
-     * @param buffer     with the frame; valid only during the call.
-     * @param offset     of its message header, bytes.
-     * @param length     of the frame, bytes.
+     * @param templateId the SBE template id of the event.
+     * @param buffer the buffer that holds the frame; valid only during the call.
+     * @param offset the byte offset of its message header.
+     * @param length the length of the frame in bytes.
      */
     default void onEvent(final int templateId, final DirectBuffer buffer, final int offset, final int length) {}
 
     /**
-     * Another member of the cluster leads. The session goes on there by itself: commands that were not answered and may be carried out
-     * twice without harm are sent once more, the others end with {@link #onUnknown} right after this.
+     * Called when the cluster has a new leader. The session continues with it automatically. Unanswered queries and
+     * commands that are safe to repeat are resent once; the others end with {@link #onUnknown} right after this call.
      *
-     * @param memberId of the new leader.
+     * @param memberId the id of the new leader.
      */
     default void onLeaderChange(final int memberId) {}
 
     /**
-     * A session is open: commands are taken from now on.
+     * Called when a session has opened, so that commands can be sent.
      *
-     * @param session the new one.
+     * @param session the new session.
      */
     default void onConnected(final StowageClient session) {}
 
     /**
-     * The session was lost, or none could be opened; the next one is tried by itself.
+     * Called when the session is lost or a connection attempt fails. The client retries unless the failure is final.
      *
-     * @param failure one line.
-     * @param isFinal true: refused for good, nothing is tried any more.
+     * @param failure the cause, with a one-line message.
+     * @param isFinal true if the refusal is permanent and the client has stopped retrying.
      */
     default void onDisconnected(final StowageException failure, final boolean isFinal) {}
 }

@@ -30,9 +30,12 @@ import io.stowage.codecs.TroublesReplyDecoder;
 import io.stowage.codecs.wire.Templates;
 import org.agrona.DirectBuffer;
 
-/** Decodes what an operator hears, and calls the listener. Reusable, allocates nothing. */
+/**
+ * Decodes the replies and events that an operator receives, and dispatches them to the listener. Reuses its decoders
+ * and does not allocate.
+ */
 final class OperatorReplies {
-    /** Instead of a correlation id: the frame answers no command. */
+    /** Returned instead of a correlation id for a frame that is not a reply. */
     static final long EVENT = 0;
 
     private final OperatorListener listener;
@@ -66,7 +69,7 @@ final class OperatorReplies {
         this.listener = listener;
     }
 
-    /** That of the command which the frame answers, or {@link #EVENT}; every reply begins with its header. */
+    /** Returns the correlation id from a frame's reply header, or {@link #EVENT} if the frame is not a reply. */
     long correlationId(final DirectBuffer frame, final int offset, final int length) {
         if (!reader.wrap(frame, offset, length)
                 || !Templates.isReply(reader.templateId())

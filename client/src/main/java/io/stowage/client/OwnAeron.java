@@ -17,7 +17,10 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 import org.jspecify.annotations.Nullable;
 
-/** The Aeron client that the SDK makes where none is shared. It belongs to one run of a media driver. */
+/**
+ * The Aeron client that the SDK creates and owns when the application supplies none. It is tied to one run of a media
+ * driver, and must be replaced if that driver restarts.
+ */
 final class OwnAeron {
     private final Aeron aeron;
     private final File mark;
@@ -34,7 +37,10 @@ final class OwnAeron {
                 .errorHandler(error -> onError(error, errors)));
     }
 
-    /** Waits for a media driver only until the deadline; Aeron itself would wait as long as it takes a driver for alive. */
+    /**
+     * Connects to the media driver, waiting for it only until the deadline. Aeron by itself would wait for its whole
+     * driver timeout.
+     */
     static OwnAeron connect(final SessionContext context, final @Nullable String directory, final Deadline deadline) {
         final String name = directory == null ? CommonContext.getAeronDirectoryName() : directory;
         final File mark = new File(name, CncFileDescriptor.CNC_FILE);
@@ -57,12 +63,15 @@ final class OwnAeron {
         return aeron;
     }
 
-    /** Why it is closed, once it is. */
+    /** Returns why the Aeron client was closed. Meaningful only after it has closed. */
     String closedText() {
         return closedText;
     }
 
-    /** Closes it if another driver runs in its directory: Aeron would wait 10 s for the one that was killed. */
+    /**
+     * Closes the Aeron client if a new driver is running in its directory. Aeron by itself would wait 10 s for the
+     * killed driver.
+     */
     void leaveReplacedDriver() {
         final Object key = keyOf(mark);
         if (key != null && !key.equals(markKey) && !aeron.isClosed() && isRunning(mark)) {
@@ -71,7 +80,10 @@ final class OwnAeron {
         }
     }
 
-    /** Aeron calls its own end fatal. Here it costs a session, and is told as the cause of that. */
+    /**
+     * Records errors that close the Aeron client as the cause of the lost session, and forwards all others. Aeron calls
+     * the former fatal, but the SDK recovers by reconnecting.
+     */
     private void onError(final Throwable error, final ErrorHandler errors) {
         switch (error) {
             case ConductorServiceTimeoutException _, ClientTimeoutException _ ->
@@ -83,7 +95,10 @@ final class OwnAeron {
         }
     }
 
-    /** The inode, which no other file gets while Aeron has this one mapped; null where there is no file. */
+    /**
+     * Returns the file's inode, or null if there is no file. The inode cannot be reused while Aeron has the file
+     * mapped.
+     */
     private static @Nullable Object keyOf(final File file) {
         try {
             return Files.readAttributes(file.toPath(), BasicFileAttributes.class)
@@ -111,7 +126,7 @@ final class OwnAeron {
                 + "); start the server on this host, or specify its Aeron directory");
     }
 
-    /** The first line of what Aeron says. */
+    /** Returns the first line of an Aeron error message. */
     static String text(final AeronException failure) {
         final String message = failure.getMessage();
         return message == null

@@ -11,13 +11,18 @@ import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
 /**
- * A small media driver in this process, with one thread: what {@link SessionContext#embeddedDriver} starts. Start one yourself for clients that share
- * an Aeron; it has counters for some hundred sessions.
+ * A small, single-threaded Aeron media driver embedded in this process. {@link SessionContext#embeddedDriver} starts
+ * one automatically; launch one yourself for clients that share an Aeron client. It has enough counters for a few
+ * hundred sessions.
  *
- * <p>Its folder in shared memory is private to the user, and goes with it. What a killed process has left is removed by the next start.
+ * <p>Its directory in shared memory is private to the user and is deleted on close. Directories left by killed
+ * processes are removed at the next launch.
  */
 public final class OwnDriver implements AutoCloseable {
-    /** As on the way into a cluster: commands of up to 1 MiB. Aeron's 16 MiB, three times, would fill the shared memory of a container. */
+    /**
+     * The same term length as a cluster's ingress, which allows commands of up to 1 MiB. Three terms of Aeron's default
+     * 16 MiB would fill a container's shared memory.
+     */
     private static final int TERM_BYTES = 8 << 20;
 
     private final DriverFolder folder;
@@ -29,11 +34,12 @@ public final class OwnDriver implements AutoCloseable {
     }
 
     /**
-     * Starts one. Aeron's system properties for the lengths of terms and counters go before the sizes that are chosen here.
+     * Starts an embedded media driver. Aeron's system properties for the term length and the counters buffer override
+     * this class's smaller defaults.
      *
-     * @param adjust changes the driver's settings; they name its directory already.
-     * @return the driver, to be closed after its clients.
-     * @throws StowageException where shared memory cannot be written, or is full.
+     * @param adjust customises the driver's settings, in which the directory is already set.
+     * @return the driver; close it after its clients.
+     * @throws StowageException if shared memory is not writable or is full.
      */
     public static OwnDriver launch(final Consumer<MediaDriver.Context> adjust) {
         final Path parent = Path.of(CommonContext.AERON_DIR_PROP_DEFAULT).resolveSibling("");
@@ -48,7 +54,7 @@ public final class OwnDriver implements AutoCloseable {
             adjust.accept(context);
             return new OwnDriver(folder, MediaDriver.launch(context));
         } catch (final InternalError full) {
-            // What the virtual machine says where a mapped file has no room.
+            // The JVM throws this when the file system behind a mapped file is full.
             folder.close();
             throw new StowageException(
                     parent
@@ -59,7 +65,10 @@ public final class OwnDriver implements AutoCloseable {
         }
     }
 
-    /** A program that names a directory by Aeron's property gets its driver there, and one with long commands Aeron's own terms. */
+    /**
+     * Starts the embedded driver of a session. It uses the directory in Aeron's system property if that is set, and
+     * Aeron's default term length if the client sends long commands.
+     */
     static OwnDriver ofSession(final ErrorHandler errorHandler, final boolean hasLongCommands) {
         return launch(context -> {
             context.errorHandler(errorHandler);
@@ -80,7 +89,7 @@ public final class OwnDriver implements AutoCloseable {
                 .threadingMode(ThreadingMode.SHARED)
                 .termBufferSparseFile(true);
         if (System.getProperty(Configuration.COUNTERS_VALUES_BUFFER_LENGTH_PROP_NAME) == null) {
-            // Counters and their names are 40 of the 47 MiB that a driver writes at its start.
+            // Counters and their labels make up 40 of the 47 MiB that a driver writes at startup.
             context.counterValuesBufferLength(Configuration.COUNTERS_VALUES_BUFFER_LENGTH_MIN);
         }
         if (System.getProperty(Configuration.TERM_BUFFER_LENGTH_PROP_NAME) == null) {
@@ -89,12 +98,12 @@ public final class OwnDriver implements AutoCloseable {
         return context;
     }
 
-    /** {@return where its clients find it} */
+    /** {@return the driver's Aeron directory, to which its clients connect} */
     public String aeronDirectoryName() {
         return driver.aeronDirectoryName();
     }
 
-    /** Ends the driver, and removes its folder. Idempotent. */
+    /** Stops the driver and deletes its directory. Idempotent. */
     @Override
     public void close() {
         CloseHelper.closeAll(driver, folder);

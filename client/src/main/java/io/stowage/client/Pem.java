@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Certificates and keys in PEM files, as OpenSSL, certbot and cert-manager write them. */
+/** Reads certificates and private keys from PEM files, as written by OpenSSL, certbot and cert-manager. */
 final class Pem {
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END ", Pattern.DOTALL);
     private static final byte SEQUENCE = 0x30;
@@ -37,7 +37,7 @@ final class Pem {
 
     private Pem() {}
 
-    /** All certificates of a file, in its order; at least one. */
+    /** Reads all certificates of a file, in order. Throws if there is none. */
     static List<X509Certificate> certificates(final Path file) {
         final List<X509Certificate> found = new ArrayList<>();
         try {
@@ -58,7 +58,9 @@ final class Pem {
         return found;
     }
 
-    /** The first private key of a file, which is of the kind of this public one. */
+    /**
+     * Reads the first private key of a file. It must be unencrypted and use the same algorithm as the given public key.
+     */
     static PrivateKey key(final Path file, final PublicKey certified) {
         final Block block = blocks(file).stream()
                 .filter(each -> each.label().endsWith("PRIVATE KEY"))
@@ -78,7 +80,10 @@ final class Pem {
         }
     }
 
-    /** The older forms (RSA PRIVATE KEY, EC PRIVATE KEY) lack only the name of their algorithm, with which a public key begins. */
+    /**
+     * Converts a key in a legacy format (RSA PRIVATE KEY, EC PRIVATE KEY) to PKCS #8. Those formats lack only the
+     * algorithm identifier, which is copied from the start of the public key.
+     */
     private static byte[] pkcs8(final byte[] bare, final PublicKey certified) {
         final byte[] info = certified.getEncoded();
         final int start = 2 + (info[1] < 0 ? info[1] & 0x7F : 0);

@@ -16,9 +16,10 @@ import org.agrona.collections.LongArrayQueue;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Commands that wait for their answers; each ends once: answered, or with an unknown outcome. Where leaders may change, it keeps
- * the frames of those that may be carried out twice without harm, and sends them once more under the same correlation id; the others end
- * with an unknown outcome.
+ * Tracks an operator's unanswered commands, and completes each exactly once: with its reply or with an unknown outcome.
+ *
+ * <p>With a cluster, it keeps a copy of each command that is safe to repeat, and resends it once after a leader change,
+ * under the same correlation id. The other commands then end with an unknown outcome.
  */
 final class PendingCommands {
     private static final long MISSING = Long.MIN_VALUE;
@@ -36,7 +37,7 @@ final class PendingCommands {
         this.listener = listener;
     }
 
-    /** A command was sent. */
+    /** Starts tracking a command that was sent. */
     void add(
             final long correlationId,
             final long deadlineNs,
@@ -52,13 +53,13 @@ final class PendingCommands {
         }
     }
 
-    /** A command was answered; false if it had ended before. */
+    /** Stops tracking a command. Returns false if it had already ended. */
     boolean end(final long correlationId) {
         frames.remove(correlationId);
         return deadlinesNs.remove(correlationId) != MISSING;
     }
 
-    /** Ends what waited for too long; returns how many did. */
+    /** Ends the commands that have timed out with an unknown outcome, and returns their number. */
     int endExpired(final long nowNs) {
         int ended = 0;
         while (!order.isEmpty()) {
@@ -73,7 +74,7 @@ final class PendingCommands {
         return ended;
     }
 
-    /** Ends everything: the session is gone. */
+    /** Ends all commands with an unknown outcome, because the session is gone. */
     void endAll() {
         repeats.clear();
         while (!order.isEmpty()) {
@@ -81,7 +82,10 @@ final class PendingCommands {
         }
     }
 
-    /** Another member leads: what may be sent once more is due again. Returns the rest, to be ended. */
+    /**
+     * Handles a leader change: queues the repeatable commands for resending, and returns the ids of the others, which
+     * the caller must end.
+     */
     LongArrayList takeLost() {
         final LongArrayList lost = new LongArrayList();
         repeats.clear();
@@ -95,17 +99,17 @@ final class PendingCommands {
         return lost;
     }
 
-    /** Ends what was lost. */
+    /** Ends the given commands with an unknown outcome. */
     void endUnknown(final LongArrayList lost) {
         lost.forEachLong(this::endUnknown);
     }
 
-    /** Whether something is due again that the session has not taken yet. */
+    /** Returns whether any command is waiting to be resent. */
     boolean hasRepeats() {
         return !repeats.isEmpty();
     }
 
-    /** Sends what is due again, as far as the session takes it; returns how many were taken. */
+    /** Resends queued commands until the session refuses one, and returns the number sent. */
     int repeat(final SessionLink link) {
         int sent = 0;
         while (!repeats.isEmpty()) {
@@ -132,9 +136,10 @@ final class PendingCommands {
     }
 
     /**
-     * Whether a command leaves nothing else behind where it was carried out already: what makes something known under a natural key, which
-     * is known again where another operator has removed it in between, a member list of its generation, a stop check, and queries. What sets something is
-     * not among them: sent again, it would take back what another operator has set since.
+     * Returns whether a message is safe to resend although it may have been applied already. That holds for
+     * registrations under a natural key (although a repeat re-creates an entry that another operator has removed
+     * meanwhile), a member list with its generation, a stop check, and queries. It does not hold for commands that set
+     * a value: a repeat could overwrite another operator's later change.
      */
     private static boolean isRepeatable(final int templateId) {
         return switch (templateId) {

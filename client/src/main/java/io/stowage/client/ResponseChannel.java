@@ -12,7 +12,10 @@ import java.util.List;
 final class ResponseChannel {
     private ResponseChannel() {}
 
-    /** The channel to subscribe to: IPC for IPC, else a port that the system chooses on the address that faces the server. */
+    /**
+     * Returns the channel to subscribe to for replies: IPC for an IPC ingress, otherwise an ephemeral UDP port on the
+     * local address that routes to the server.
+     */
     static String forIngress(final String ingressChannel) {
         if (ClusterMembers.isMeantBy(ingressChannel)) {
             return forCluster(ingressChannel);
@@ -36,7 +39,7 @@ final class ResponseChannel {
         return facing(serverAddress(server.host(), server.port()));
     }
 
-    /** Whether {@link #forIngress} may have to wait for a name server. */
+    /** Returns whether {@link #forIngress} may block on a DNS look-up. */
     static boolean needsNameService(final String ingressChannel) {
         if (ClusterMembers.isMeantBy(ingressChannel)) {
             return ClusterMembers.parse(ingressChannel).members().stream()
@@ -50,7 +53,10 @@ final class ResponseChannel {
         }
     }
 
-    /** All members answer on one channel; it faces the first whose name is known, as any may be away. */
+    /**
+     * Returns the one channel on which all members reply. It uses the route to the first member whose name resolves,
+     * because any member may be missing from DNS.
+     */
     private static String forCluster(final String channel) {
         final List<ClusterMembers.Member> members =
                 ClusterMembers.parse(channel).members();
@@ -73,7 +79,10 @@ final class ResponseChannel {
         return server;
     }
 
-    /** Connecting a datagram socket sends nothing: it only asks the routing table. */
+    /**
+     * Returns a UDP channel on the local address that routes to the server. Connecting a datagram socket sends nothing;
+     * it only consults the routing table.
+     */
     private static String facing(final InetSocketAddress server) {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(server);

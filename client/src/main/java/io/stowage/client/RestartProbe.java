@@ -3,31 +3,35 @@ package io.stowage.client;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When to find out whether a silent server has been restarted. Silence alone ends no session, and a client that waits for no answer asks nothing.
+ * Schedules the probes that detect whether an unresponsive server has restarted. A missing reply alone does not end a
+ * session, and a client that is not waiting for a reply sends no probes.
  */
 final class RestartProbe {
-    /** Longer than answers take, and less often than Aeron's own heartbeats go. */
+    /** The time between probes: longer than a normal reply takes, and longer than Aeron's own heartbeat interval. */
     static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /** For as long as Aeron takes to notice by itself: some frames never get an answer. */
+    /**
+     * Limits the probes after a request, because some frames never get a reply. They cover the time that Aeron needs to
+     * detect a restart by itself.
+     */
     static final int MAX_PROBES = 50;
 
     private int left;
     private boolean isTimed;
     private long dueNs;
 
-    /** The client has something to say, and expects an answer. */
+    /** Enables probing, because the client has sent a request and expects a reply. */
     void onRequest() {
         left = MAX_PROBES;
     }
 
-    /** The server of the session has spoken. */
+    /** Stops probing, because the session's server has sent a frame. */
     void onHeard() {
         left = 0;
         isTimed = false;
     }
 
-    /** Whether to probe now; counts it if so. */
+    /** Returns whether a probe is due now and, if so, counts it as sent. */
     boolean takeTurn(final long nowNs) {
         if (left == 0 || (isTimed && nowNs - dueNs < 0)) {
             return false;

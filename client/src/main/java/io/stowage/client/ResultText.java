@@ -6,7 +6,10 @@ import io.stowage.codecs.ResultCode;
 import java.time.Instant;
 import java.util.Locale;
 
-/** Says a result in one clear line: what is wrong, with its figures, and what to do. Used by every tool. */
+/**
+ * Formats result codes as one-line messages that state the problem, the relevant numbers and the remedy. All Stowage
+ * tools use these messages.
+ */
 public final class ResultText {
     private static final String[] BYTE_UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
     private static final int UNIT_STEP = 1024;
@@ -15,13 +18,13 @@ public final class ResultText {
     private ResultText() {}
 
     /**
-     * The line for a result.
+     * Returns the message for a reply's result.
      *
-     * @param result   of the reply.
-     * @param reason   of the reply.
-     * @param expected figure of the reason.
-     * @param found    figure of the reason.
-     * @return one line without the result code itself, without a full stop.
+     * @param result the reply's result code.
+     * @param reason the reply's reason.
+     * @param expected the reply's {@code expected} value, whose meaning depends on the reason.
+     * @param found the reply's {@code found} value, whose meaning depends on the reason.
+     * @return one line, without the name of the result code and without a final full stop.
      */
     public static String of(final ResultCode result, final Reason reason, final long expected, final long found) {
         return reason == Reason.NONE || reason == Reason.NULL_VAL || reason == Reason.SBE_UNKNOWN
@@ -30,20 +33,20 @@ public final class ResultText {
     }
 
     /**
-     * The line for a call that sent nothing.
+     * Returns the message for a request that could not be sent.
      *
-     * @param code negative, of {@link OfferCode}.
-     * @return one line.
+     * @param code a negative {@link OfferCode}.
+     * @return a one-line message.
      */
     public static String ofCode(final long code) {
         return OfferCode.text(code);
     }
 
     /**
-     * A size as people write it.
+     * Formats a size with a binary unit.
      *
-     * @param bytes the size.
-     * @return as in {@code 1.5 TiB}.
+     * @param bytes the size in bytes.
+     * @return a rounded size, such as {@code 1.5 TiB}.
      */
     public static String ofBytes(final long bytes) {
         double value = bytes;
@@ -58,7 +61,10 @@ public final class ResultText {
         return figure + ' ' + BYTE_UNITS[unit];
     }
 
-    /** One of two sizes that are compared: exact where both would read the same. */
+    /**
+     * Formats a size that a message compares with {@code other}. Uses exact bytes if the two differ but would look
+     * equal after rounding.
+     */
     private static String size(final long bytes, final long other) {
         return bytes != other && ofBytes(bytes).equals(ofBytes(other))
                 ? String.format(Locale.ROOT, "%,d bytes", bytes)
@@ -173,7 +179,7 @@ public final class ResultText {
             case ALREADY_REMOVING -> "the chunk is already being removed; wait, or cancel the removal";
             case NOT_REMOVING -> "the chunk is not being removed; start its removal first";
             case SEGMENTS_LEFT -> found + " segments are still there; wait until they are moved away";
-            // In bytes: scenarios of released versions expect these words.
+            // Printed in plain bytes, because the scenarios of released versions expect this exact text.
             case RESERVATIONS_LEFT ->
                 found + " bytes are still reserved there; wait until the extent managers have reported";
             case CAPABILITY_IN_USE ->
@@ -198,7 +204,7 @@ public final class ResultText {
             case LICENCE_CAPACITY ->
                 "the licence covers " + size(expected, found) + " but the total would be " + size(found, expected)
                         + "; extend it";
-            // A refused reservation does not carry the time.
+            // The reply to a refused reservation does not include the expiry time.
             case LICENCE_EXPIRED ->
                 (found == 0 ? "the licence has expired" : "the licence expired at " + Instant.ofEpochMilli(found))
                         + "; renew it";
@@ -292,7 +298,8 @@ public final class ResultText {
             case NO_MAJORITY ->
                 "no majority of the members is reachable from it; start the others, or check the network";
             case NOT_AVAILABLE -> "this version does not support the command yet; see the list of known limits";
-            // A reason may be new; a test says which one lacks its line.
+            // A newer server may send a reason that this build lacks. A test checks that every known reason has a
+            // message.
             default -> "the server gives reason " + reason + ", which this build cannot explain; upgrade the client";
         };
     }

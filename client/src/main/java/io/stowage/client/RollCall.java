@@ -17,10 +17,12 @@ import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks every member of a cluster for itself whom it follows, from anywhere and without a secret.
+ * Probes each member of a cluster to find out whether it responds and which member it considers the leader. Works from
+ * any host and needs no secret.
  *
- * <p>Each is asked for a session and shown no credentials: a follower names its leader, a leader refuses. No session begins, and nothing of
- * it gets into the log. A member that takes part in an election gives no answer.
+ * <p>Each member gets a connect request without credentials: a follower redirects to its leader, and the leader
+ * refuses. No session is opened and nothing is written to the log. A member that is taking part in an election does not
+ * reply.
  */
 public final class RollCall {
     private static final String CHANNEL = "aeron:udp?term-length=64k|endpoint=";
@@ -35,7 +37,7 @@ public final class RollCall {
         this.aeron = context.aeron();
     }
 
-    /** The question to one member. */
+    /** The probe of one member, and its reply. */
     private final class Question implements AutoCloseable {
         private final ClusterMembers.Member member;
         private final long registrationId;
@@ -101,12 +103,15 @@ public final class RollCall {
     }
 
     /**
-     * Asks them all at once, and waits until each has answered or the connect timeout is over.
+     * Probes all members in parallel, and blocks until each has replied or the connect timeout expires.
      *
-     * @param session how to reach the cluster; role and secret are not used. Belongs to this call.
-     * @param hosts   by member: a host at which to ask it, where its own name does not lead to it; none or empty: where its name leads.
-     * @return a row for each member, in the order told; none where the channel is not that of a cluster.
-     * @throws StowageException if a setting is wrong, or the media driver cannot be reached.
+     * @param session an unused context with the cluster's channel; its role and secret are ignored. This call takes
+     *     ownership of it.
+     * @param hosts the host at which to probe a member, by member id. If an entry is missing or empty, the host in the
+     *     channel is used.
+     * @return one result for each member, in the order of the channel; empty unless the channel starts with
+     *     {@code cluster:}.
+     * @throws StowageException if a setting is not valid, or the media driver cannot be reached.
      */
     public static List<MemberAnswer> ask(final SessionContext session, final Map<Integer, String> hosts) {
         if (!ServerChannel.isCluster(session.channel())) {

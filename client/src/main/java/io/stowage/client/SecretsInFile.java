@@ -16,16 +16,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Secrets of a file, looked at again for each session: a service runs for years, and secrets change. Thousands of clients that connect at
- * once share one reading, as long as the file stays as it is.
+ * Supplies role secrets from a file, which is checked again for each new session so that secrets can be rotated without
+ * a restart. The contents of an unchanged file are cached briefly, so that thousands of clients that connect at once
+ * share one read.
  */
 final class SecretsInFile {
     private static final byte[] NONE = {};
 
-    /** A file that was written so shortly ago may be written again under the same time stamp. */
+    /**
+     * A file modified more recently than this is not cached, because it could change again without getting a new
+     * timestamp.
+     */
     private static final long SETTLED_MS = 2_000;
 
-    /** A reading is shared for so long, whatever the file's attributes say. */
+    /** The maximum age of cached contents, even if the file's attributes are unchanged. */
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final Map<Path, Reading> READINGS = new ConcurrentHashMap<>();
@@ -46,7 +50,10 @@ final class SecretsInFile {
         }
     }
 
-    /** The first secret of a role; empty if it has none. What cannot be read now was readable before, and may be half written. */
+    /**
+     * Returns the first secret of a role, or an empty array if it has none. If the file cannot be read now, for example
+     * because it is being rewritten, uses its last readable contents.
+     */
     byte[] of(final Role role) {
         try {
             last = read(file);
@@ -76,7 +83,10 @@ final class SecretsInFile {
         return secrets;
     }
 
-    /** Null where the attributes would not show a change; what is wrong with the file, reading it will say. */
+    /**
+     * Returns the attributes that identify the file's current contents, or null if they might not reveal a change.
+     * Errors are left for the subsequent read to report.
+     */
     private static @Nullable Version settledVersion(final Path file) {
         try {
             final PosixFileAttributes now = Files.readAttributes(file, PosixFileAttributes.class);

@@ -3,14 +3,17 @@ package io.stowage.client;
 import io.aeron.ChannelUri;
 import io.stowage.client.frame.CommandIdentity;
 
-/** What a channel means: a standalone server, a door for datagrams or TLS, or a cluster. */
+/**
+ * Classifies and validates connection strings (channels): an Aeron channel to a standalone server, a datagram or TLS
+ * endpoint, or the members of a cluster.
+ */
 public final class ServerChannel {
     private ServerChannel() {}
 
     /**
-     * Whether a channel names the members of a cluster, rightly or not.
+     * Returns whether a channel uses Aeron Cluster. Does not validate the member list.
      *
-     * @param channel of a {@link SessionContext}.
+     * @param channel the channel of a {@link SessionContext}.
      * @return true if it begins with {@code cluster:}.
      */
     public static boolean isCluster(final String channel) {
@@ -18,9 +21,9 @@ public final class ServerChannel {
     }
 
     /**
-     * Whether a channel names a server's door for datagrams, which chunks may use in place of a stream.
+     * Returns whether a channel uses plain UDP datagrams, which chunks may use instead of an Aeron stream.
      *
-     * @param channel of a {@link SessionContext}.
+     * @param channel the channel of a {@link SessionContext}.
      * @return true if it begins with {@code datagram:}.
      */
     public static boolean isDatagram(final String channel) {
@@ -28,9 +31,9 @@ public final class ServerChannel {
     }
 
     /**
-     * Whether a channel names the door for TLS of a server, or those of the members of a cluster.
+     * Returns whether a channel uses TLS, to a single server or to the members of a cluster.
      *
-     * @param channel of a {@link SessionContext}.
+     * @param channel the channel of a {@link SessionContext}.
      * @return true if it begins with {@code tls:}.
      */
     public static boolean isTls(final String channel) {
@@ -38,10 +41,10 @@ public final class ServerChannel {
     }
 
     /**
-     * Refuses a channel that is neither an Aeron channel nor names the members of a cluster. Looks up no names.
+     * Validates the syntax of an Aeron, cluster, datagram or TLS channel, without resolving host names.
      *
-     * @param channel of a {@link SessionContext}.
-     * @throws StowageException saying what is wrong with it, with an example.
+     * @param channel the channel of a {@link SessionContext}.
+     * @throws StowageException if the channel is malformed; the message includes a correct example.
      */
     public static void check(final String channel) {
         if (isCluster(channel)) {
@@ -65,7 +68,7 @@ public final class ServerChannel {
         }
     }
 
-    /** Starts to open a session there. */
+    /** Starts opening a session, with the transport that the context's channel selects. */
     static TransportConnect connect(
             final SessionContext context, final CommandIdentity identity, final Deadline deadline) {
         if (isDatagram(context.channel())) {

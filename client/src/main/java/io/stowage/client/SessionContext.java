@@ -21,8 +21,11 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to reach a server and who calls: every setting of a session, with its default. Fluent; {@link #conclude} is called once,
- * by the client that it is given to, and a context serves one client only. Closing it closes Aeron only if it made it.
+ * The settings of a session, with fluent setters: the server's address, the client's identity and credentials, and
+ * timeouts.
+ *
+ * <p>Use each context for one client only; that client calls {@link #conclude}. Closing the context closes the Aeron
+ * client only if the context created it.
  */
 public final class SessionContext implements AutoCloseable {
     /** Default of {@link #connectTimeoutNs}: 10 s. */
@@ -66,14 +69,18 @@ public final class SessionContext implements AutoCloseable {
     private ErrorHandler errorHandler = Throwable::printStackTrace;
     private boolean isConcluded;
 
-    /** All defaults: an operator over IPC to the media driver in Aeron's default directory. */
+    /**
+     * Creates a context with default settings: an operator that connects over IPC, through the media driver in Aeron's
+     * default directory.
+     */
     public SessionContext() {}
 
     /**
-     * A shared Aeron client, which is never closed here, nor replaced if it closes itself.
+     * Sets an Aeron client that the application owns. The SDK never closes it, and does not replace it if it closes
+     * itself.
      *
-     * @param shared to be used.
-     * @return this.
+     * @param shared the Aeron client.
+     * @return this context.
      */
     public SessionContext aeron(final Aeron shared) {
         aeron = shared;
@@ -81,9 +88,9 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * Aeron, once concluded.
+     * Returns the Aeron client. Unless the application supplied one, it exists only after {@link #conclude}.
      *
-     * @return the shared one, or that which was made.
+     * @return the supplied client, or the one that this context created.
      */
     public Aeron aeron() {
         final Aeron found = aeron;
@@ -94,10 +101,10 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * Directory of the media driver to use; not asked where an Aeron is shared.
+     * Sets the directory of the media driver to connect to. Ignored if an Aeron client is supplied.
      *
-     * @param directory default: Aeron's own.
-     * @return this.
+     * @param directory the directory; Aeron's default directory if not set.
+     * @return this context.
      */
     public SessionContext aeronDirectoryName(final String directory) {
         aeronDirectoryName = directory;
@@ -105,11 +112,12 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * Whether to start a media driver in this process, which ends with the client: for a server on another machine. Clients of one process better share an Aeron and its
-     * driver. Not asked where an Aeron is shared.
+     * Sets whether to start a media driver in this process, which stops when the client closes. Use it for a server on
+     * another machine. Several clients in one process should share an Aeron client and its driver instead. Ignored if
+     * an Aeron client is supplied.
      *
-     * @param isWanted default: false, the driver in {@link #aeronDirectoryName} is used.
-     * @return this.
+     * @param isWanted true to embed a driver; false (the default) to use the one in {@link #aeronDirectoryName}.
+     * @return this context.
      */
     public SessionContext embeddedDriver(final boolean isWanted) {
         embedsDriver = isWanted;
@@ -117,51 +125,45 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * Where the server listens.
+     * Sets the server's address.
      *
-     * @param uri {@code aeron:ipc} (default) or {@code aeron:udp?endpoint=host:5707}; for a cluster its members, as in
-     *     {@code cluster:0=host0:5710,1=host1:5710,2=host2:5710}.
-     * @return this.
+     * @param uri {@code aeron:ipc} (the default) or {@code aeron:udp?endpoint=host:5707} for a single server;
+     *     {@code cluster:0=host0:5710,1=host1:5710,2=host2:5710} for a cluster; {@code tls:host:5709} or, for chunks
+     *     only, {@code datagram:host:5708}, each with a comma-separated list of endpoints for a cluster.
+     * @return this context.
      */
     public SessionContext channel(final String uri) {
         channel = uri;
         return this;
     }
 
-    /**
-     * Where the server listens.
-     *
-     * @return Aeron channel, or the members of a cluster.
-     */
+    /** {@return the server's address, as set by {@link #channel(String)}} */
     public String channel() {
         return channel;
     }
 
     /**
-     * Stream on which a standalone server listens; a cluster has its own.
+     * Sets the Aeron stream on which a standalone server listens. Not used with a cluster.
      *
-     * @param id default: that of the protocol.
-     * @return this.
+     * @param id the stream id; {@code Protocol.INGRESS_STREAM_ID} by default.
+     * @return this context.
      */
     public SessionContext streamId(final int id) {
         streamId = id;
         return this;
     }
 
-    /**
-     * Stream on which the server listens.
-     *
-     * @return stream id.
-     */
+    /** {@return the id of the Aeron stream on which a standalone server listens} */
     public int streamId() {
         return streamId;
     }
 
     /**
-     * Where replies are wanted; told where the default, which faces the server, is not right.
+     * Sets the channel on which this client receives replies. Needed only if the default, the local address that routes
+     * to the server, is not suitable.
      *
-     * @param uri Aeron channel; port 0: chosen by the system.
-     * @return this.
+     * @param uri an Aeron channel; with port 0, the system chooses a port.
+     * @return this context.
      */
     public SessionContext responseChannel(final String uri) {
         responseChannel = uri;
@@ -169,16 +171,16 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * Where replies are wanted.
+     * Returns the channel on which this client receives replies.
      *
-     * @return Aeron channel; derived from {@link #channel()} unless told.
+     * @return the configured Aeron channel, or one derived from {@link #channel()}.
      */
     public String responseChannel() {
         final String told = responseChannel;
         return told == null ? ResponseChannel.forIngress(channel) : told;
     }
 
-    /** Where replies are wanted, as soon as the name service has told which way the server is. */
+    /** Determines the response channel without blocking. Deriving it may need a DNS look-up of the server. */
     Future<String> findResponseChannel() {
         return responseChannel != null || channel.startsWith(CommonContext.IPC_CHANNEL)
                 ? CompletableFuture.completedFuture(responseChannel())
@@ -186,17 +188,20 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * Stream on which replies are wanted.
+     * Sets the Aeron stream on which this client receives replies.
      *
-     * @param id 0 (default): a new one for each session.
-     * @return this.
+     * @param id the stream id, or 0 (the default) for a new one in each session.
+     * @return this context.
      */
     public SessionContext responseStreamId(final int id) {
         responseStreamId = id;
         return this;
     }
 
-    /** A stream that no other client of the same media driver uses: over IPC, all of them share one channel. */
+    /**
+     * Returns the configured response stream id, or else one that no other client of the same media driver uses. Over
+     * IPC, all clients share one channel.
+     */
     int nextResponseStreamId() {
         return responseStreamId != 0
                 ? responseStreamId
@@ -204,71 +209,60 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * Who calls; decides what may be sent.
+     * Sets the client's role, which determines the commands that it may send.
      *
-     * @param value default: {@link Role#OPERATOR}.
-     * @return this.
+     * @param value the role; {@link Role#OPERATOR} by default.
+     * @return this context.
      */
     public SessionContext role(final Role value) {
         role = value;
         return this;
     }
 
-    /**
-     * Who calls.
-     *
-     * @return the role.
-     */
+    /** {@return the client's role} */
     public Role role() {
         return role;
     }
 
     /**
-     * Id of the extent manager or chunk.
+     * Sets the id of the extent manager or chunk that this client represents.
      *
-     * @param id 0 (default) for the others, and for a chunk that is not registered.
-     * @return this.
+     * @param id the id; 0 (the default) for other roles and for a chunk that is not registered yet.
+     * @return this context.
      */
     public SessionContext senderId(final int id) {
         senderId = id;
         return this;
     }
 
-    /**
-     * Id of the extent manager or chunk.
-     *
-     * @return 0 for none.
-     */
+    /** {@return the id of the extent manager or chunk that this client represents, or 0 if there is none} */
     public int senderId() {
         return senderId;
     }
 
     /**
-     * Raised at each restart or leader change of an extent manager or chunk.
+     * Sets the incarnation of an extent manager or chunk, with which the server fences its older instances. The
+     * application must increase it each time that service restarts or fails over.
      *
-     * @param value default: 0.
-     * @return this.
+     * @param value the incarnation; 0 by default, but it must be positive for these two roles.
+     * @return this context.
      */
     public SessionContext incarnation(final long value) {
         incarnation = value;
         return this;
     }
 
-    /**
-     * Raised at each restart or leader change of an extent manager or chunk.
-     *
-     * @return the incarnation.
-     */
+    /** {@return the incarnation, which increases each time the extent manager or chunk restarts or fails over} */
     public long incarnation() {
         return incarnation;
     }
 
     /**
-     * The cluster that the server must belong to. Services should tell it, so that a machine that comes back after years
-     * cannot touch another cluster; tools may leave it out and learn it.
+     * Sets the cluster to which the server must belong. Services should set it, so that a machine with outdated
+     * settings cannot modify a different cluster. Tools may omit it.
      *
-     * @param id its UUID; all zeros (default): that of the server.
-     * @return this.
+     * @param id the cluster's UUID, or all zeros (the default) to accept the server's.
+     * @return this context.
      */
     public SessionContext clusterId(final UUID id) {
         clusterHigh = id.getMostSignificantBits();
@@ -276,21 +270,18 @@ public final class SessionContext implements AutoCloseable {
         return this;
     }
 
-    /**
-     * The cluster that the server must belong to.
-     *
-     * @return its UUID; all zeros: that of the server.
-     */
+    /** {@return the UUID of the cluster to which the server must belong, or all zeros if any is accepted} */
     public UUID clusterId() {
         return new UUID(clusterHigh, clusterLow);
     }
 
     /**
-     * Secret of the role; never sent.
+     * Sets the secret that authenticates the client's role. The secret itself is never sent.
      *
-     * @param bytes empty (default): none.
-     * @return this.
-     * @apiNote Superseded by {@link #secretsFile} and {@link #secretSupplier}, with which a secret can be rotated without a restart.
+     * @param bytes the secret; empty (the default) for none.
+     * @return this context.
+     * @apiNote Superseded by {@link #secretsFile} and {@link #secretSupplier}, with which a secret can be rotated
+     *     without a restart.
      */
     public SessionContext secret(final byte[] bytes) {
         final byte[] copy = bytes.clone();
@@ -301,10 +292,11 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * The secret of the role, asked for whenever a session is opened: one that has changed since is used without a restart.
+     * Sets a supplier of the role's secret. It is called for each new session, so the secret can be rotated without a
+     * restart.
      *
-     * @param value gives its bytes, by the thread that opens the session; empty: none.
-     * @return this.
+     * @param value returns the secret, or an empty array for none; called on the thread that opens the session.
+     * @return this context.
      */
     public SessionContext secretSupplier(final Supplier<byte[]> value) {
         isSecretTold = true;
@@ -314,11 +306,12 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * The secret of the role, from a file that {@code stowage init} wrote, as {@code secrets.extent-manager}. It is read again whenever a session is opened.
+     * Takes the role's secret from a file written by {@code stowage init}, such as {@code secrets.extent-manager}. The
+     * file is read again for each new session.
      *
-     * @param file that only its owner may read.
-     * @return this.
-     * @throws StowageException if it cannot be read; the message says what to do.
+     * @param file the file, which must be readable only by its owner.
+     * @return this context.
+     * @throws StowageException if the file cannot be read; the message gives the remedy.
      */
     public SessionContext secretsFile(final Path file) {
         final SecretsInFile secrets = new SecretsInFile(file);
@@ -332,10 +325,11 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * Whom to trust and what to show on a {@code tls:} channel. Default: the authorities that this JVM trusts, and no certificate.
+     * Sets the trusted CAs and the client certificate for a {@code tls:} channel. By default, the client uses the JVM's
+     * trust store and presents no certificate.
      *
-     * @param connector may be shared: the chunks that have the same one use one connection.
-     * @return this for a fluent API.
+     * @param connector the connector; chunks that share one also share a TCP connection.
+     * @return this context.
      */
     public SessionContext tls(final TlsConnector connector) {
         tls = connector;
@@ -350,158 +344,135 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * Time for one try to open a session, and for a session with a cluster to find the next leader; there at least twice the members'
-     * election timeout.
+     * Sets the timeout of one connection attempt. A session with a cluster also waits this long for a new leader, but
+     * at least twice the members' election timeout.
      *
-     * @param timeoutNs nanoseconds.
-     * @return this.
+     * @param timeoutNs the timeout in nanoseconds.
+     * @return this context.
      */
     public SessionContext connectTimeoutNs(final long timeoutNs) {
         connectTimeoutNs = timeoutNs;
         return this;
     }
 
-    /**
-     * Time for one try to open a session.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the timeout of one connection attempt, in nanoseconds} */
     public long connectTimeoutNs() {
         return connectTimeoutNs;
     }
 
     /**
-     * An idle session tells the server after this long that it is there.
+     * Sets how long a session may be idle before it sends a keepalive.
      *
-     * @param intervalNs nanoseconds; well below the server's session timeout.
-     * @return this.
+     * @param intervalNs the interval in nanoseconds, well below the server's session timeout.
+     * @return this context.
      */
     public SessionContext keepAliveIntervalNs(final long intervalNs) {
         keepAliveIntervalNs = intervalNs;
         return this;
     }
 
-    /**
-     * An idle session tells the server after this long that it is there.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return how long a session may be idle before it sends a keepalive, in nanoseconds} */
     public long keepAliveIntervalNs() {
         return keepAliveIntervalNs;
     }
 
     /**
-     * Pause before a lost session is opened again; doubles up to {@link #maxReconnectDelayNs}. Each is shortened by up to
-     * a half at random, so that clients that lost their server together do not all come back at once.
+     * Sets the initial delay before reconnecting. It doubles after each failure, up to {@link #maxReconnectDelayNs}.
+     * Each delay is shortened at random by up to half, so that clients that lost their server together do not all
+     * reconnect at once.
      *
-     * @param delayNs nanoseconds.
-     * @return this.
+     * @param delayNs the delay in nanoseconds.
+     * @return this context.
      */
     public SessionContext reconnectDelayNs(final long delayNs) {
         reconnectDelayNs = delayNs;
         return this;
     }
 
-    /**
-     * Pause before a lost session is opened again; doubles up to {@link #maxReconnectDelayNs}.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the initial delay before reconnecting, in nanoseconds} */
     public long reconnectDelayNs() {
         return reconnectDelayNs;
     }
 
     /**
-     * Longest pause between tries.
+     * Sets the maximum delay between connection attempts.
      *
-     * @param delayNs nanoseconds.
-     * @return this.
+     * @param delayNs the delay in nanoseconds.
+     * @return this context.
      */
     public SessionContext maxReconnectDelayNs(final long delayNs) {
         maxReconnectDelayNs = delayNs;
         return this;
     }
 
-    /**
-     * Longest pause between tries.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the maximum delay between connection attempts, in nanoseconds} */
     public long maxReconnectDelayNs() {
         return maxReconnectDelayNs;
     }
 
     /**
-     * The clock for all timeouts.
+     * Sets the clock for all timeouts.
      *
-     * @param clock default: the system's monotonic clock.
-     * @return this.
+     * @param clock the clock; the system's monotonic clock by default.
+     * @return this context.
      */
     public SessionContext nanoClock(final NanoClock clock) {
         nanoClock = clock;
         return this;
     }
 
-    /**
-     * The clock for all timeouts.
-     *
-     * @return the clock.
-     */
+    /** {@return the clock for all timeouts} */
     public NanoClock nanoClock() {
         return nanoClock;
     }
 
     /**
-     * What the calls that wait do between two looks; nothing else uses it.
+     * Sets how blocking calls idle between polls. Non-blocking calls do not use it.
      *
-     * @param strategy default: back off up to 1 ms.
-     * @return this.
+     * @param strategy the strategy; by default, a backoff of up to 1 ms.
+     * @return this context.
      */
     public SessionContext idleStrategy(final IdleStrategy strategy) {
         idleStrategy = strategy;
         return this;
     }
 
-    /**
-     * What the calls that wait do between two looks.
-     *
-     * @return the strategy.
-     */
+    /** {@return the strategy with which blocking calls idle between polls} */
     public IdleStrategy idleStrategy() {
         return idleStrategy;
     }
 
     /**
-     * Told of errors that no caller can be told of: by whoever polls, and by threads of Aeron.
+     * Sets the handler for errors that cannot be thrown to a caller. It is called on the polling thread and on Aeron's
+     * threads.
      *
-     * @param handler default: prints to standard error.
-     * @return this.
+     * @param handler the handler; the default prints to standard error.
+     * @return this context.
      */
     public SessionContext errorHandler(final ErrorHandler handler) {
         errorHandler = handler;
         return this;
     }
 
-    /**
-     * Told of errors that no caller can be told of.
-     *
-     * @return the handler.
-     */
+    /** {@return the handler for errors that cannot be thrown to a caller} */
     public ErrorHandler errorHandler() {
         return errorHandler;
     }
 
     /**
-     * Checks the settings and makes an Aeron client where none is shared. The client calls it.
+     * Validates the settings, and creates an Aeron client if the channel needs one and none was supplied. The SDK's
+     * clients call this themselves; it may be called only once.
      *
-     * @return this.
-     * @throws StowageException naming the setting that is wrong, or why the media driver cannot be reached.
+     * @return this context.
+     * @throws StowageException if a setting is not valid, or the media driver cannot be reached.
      */
     public SessionContext conclude() {
         return conclude(Deadline.after(this, connectTimeoutNs));
     }
 
-    /** For a caller who waits until a deadline, or for none. */
+    /**
+     * Concludes the context within a blocking caller's deadline, or within the connect timeout if the deadline is null.
+     */
     void concludeFor(final @Nullable Deadline deadline) {
         if (deadline == null) {
             conclude();
@@ -510,7 +481,7 @@ public final class SessionContext implements AutoCloseable {
         }
     }
 
-    /** Waits for the media driver no longer than the call that it is part of. */
+    /** Concludes the context, waiting for the media driver only until the deadline. */
     SessionContext conclude(final Deadline deadline) {
         if (isConcluded) {
             throw new IllegalStateException("the context was already used; create a new one for each client");
@@ -537,7 +508,7 @@ public final class SessionContext implements AutoCloseable {
             if (role != Role.CHUNK) {
                 throw new StowageException("only chunks may use " + channel + "; others need an Aeron channel");
             }
-            // Asked for now, so that the first poll need not pass without a request.
+            // Start resolving the names now, so that the first poll can already send a request.
             DoorChannel.DATAGRAM.parse(channel).forEach(Lookup::prefetch);
         } else if (ServerChannel.isTls(channel)) {
             DoorChannel.TLS.parse(channel).forEach(Lookup::prefetch);
@@ -547,7 +518,10 @@ public final class SessionContext implements AutoCloseable {
         return this;
     }
 
-    /** Commands may be longer than a small driver of its own would carry. */
+    /**
+     * Makes an embedded media driver use Aeron's default term length, because commands may be too long for its smaller
+     * one.
+     */
     void expectLongCommands() {
         hasLongCommands = true;
     }
@@ -566,9 +540,10 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * Aeron ends with its media driver, as when the server is started anew that runs it: the next session needs another one.
+     * Replaces the Aeron client if it has closed. That happens when its media driver stops, for example in a restart of
+     * the server that embeds the driver.
      *
-     * @throws StowageException while there is no media driver, or if that Aeron was not made here.
+     * @throws StowageException if no media driver is running, or the closed client was supplied by the application.
      */
     void renewAeron() {
         leaveReplacedDriver();
@@ -586,7 +561,7 @@ public final class SessionContext implements AutoCloseable {
         aeron = ownAeron.aeron();
     }
 
-    /** Closes the SDK's own Aeron client if its media driver was started again. Looks at a file. */
+    /** Closes the SDK's own Aeron client if its external media driver has restarted. Accesses the file system. */
     void leaveReplacedDriver() {
         if (ownAeron != null && driver == null) {
             ownAeron.leaveReplacedDriver();
@@ -597,7 +572,7 @@ public final class SessionContext implements AutoCloseable {
         return aeron != null && aeron.isClosed();
     }
 
-    /** Why the Aeron client is closed, and what to do if the SDK cannot replace it. */
+    /** Returns why the Aeron client is closed, with the remedy if the SDK cannot replace it. */
     String closedAeronText() {
         return ownAeron != null
                 ? ownAeron.closedText()
@@ -605,7 +580,7 @@ public final class SessionContext implements AutoCloseable {
                         + " replaces only clients that it created; close this client, and reconnect with an open Aeron";
     }
 
-    /** Lets go of Aeron, and of the media driver, if this context made them. Idempotent. */
+    /** Closes the Aeron client and the media driver, if this context created them. Idempotent. */
     @Override
     public void close() {
         CloseHelper.closeAll(errorHandler, ownAeron != null ? aeron : null, driver);
@@ -615,7 +590,7 @@ public final class SessionContext implements AutoCloseable {
         return new CommandIdentity(role, senderId, incarnation).cluster(clusterHigh, clusterLow);
     }
 
-    /** Runs the conductor of an Aeron that is in invoker mode. */
+    /** Runs the Aeron client's conductor once if the client is in invoker mode, and returns the amount of work done. */
     int pollAeron() {
         final Aeron found = aeron;
         final AgentInvoker invoker = found == null ? null : found.conductorAgentInvoker();
@@ -628,11 +603,7 @@ public final class SessionContext implements AutoCloseable {
         }
     }
 
-    /**
-     * The settings for people; the secret is not shown.
-     *
-     * @return several lines.
-     */
+    /** {@return a multi-line description of the settings, without the secret} */
     @Override
     public String toString() {
         return "SessionContext"

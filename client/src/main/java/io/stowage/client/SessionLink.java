@@ -16,39 +16,39 @@ import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a session open: opens it, notices its loss, waits a little longer after each failure, opens the next.
+ * Keeps a client connected: opens a session, detects its loss, and reconnects with exponential backoff.
  *
  * <pre>
  *  BACKING_OFF --delay over--&gt; CONNECTING --session--&gt; OPEN --lost--&gt; BACKING_OFF
- *                                  +--failed--&gt; BACKING_OFF    +--refused for good--&gt; REFUSED    any --close--&gt; CLOSED
+ *  CONNECTING --failed--&gt; BACKING_OFF    CONNECTING --permanent refusal--&gt; REFUSED    any --close--&gt; CLOSED
  * </pre>
  *
- * With a cluster, a session stays OPEN while leaders change.
+ * With a cluster, the state stays OPEN during a leader change.
  */
 final class SessionLink implements AutoCloseable {
-    /** Told of the life of sessions; calls come from {@link SessionLink#poll}. */
+    /** Receives session lifecycle events from {@link SessionLink#poll}. */
     interface Listener {
-        /** A session is open. */
+        /** Called when a session has opened. */
         void onOpen(StowageClient session);
 
-        /** The session is gone; the next one is tried by itself. */
+        /** Called when the session is lost. The link reconnects automatically. */
         void onLost(String text);
 
-        /** The same session goes on with another leader: what was not answered may not have arrived. */
+        /** Called when the session continues with a new leader. Unanswered requests may or may not have arrived. */
         void onLeaderChange(StowageClient session);
 
-        /** No session could be opened; retried by itself unless final. */
+        /** Called when a connection attempt fails. The link retries unless {@code isFinal} is true. */
         void onConnectFailed(StowageException failure, boolean isFinal);
     }
 
     private enum State {
-        /** The next try waits for its time. */
+        /** Waiting before the next connection attempt. */
         BACKING_OFF,
-        /** A try is under way. */
+        /** A connection attempt is in progress. */
         CONNECTING,
         /** A session is open. */
         OPEN,
-        /** The server refused for good: nothing is tried any more. */
+        /** The server's refusal is permanent, so there are no further attempts. */
         REFUSED,
         /** Closed by the caller. */
         CLOSED
@@ -69,9 +69,9 @@ final class SessionLink implements AutoCloseable {
     private long delayNs;
 
     /**
-     * Starts in the next poll.
+     * Creates a link that starts connecting at its first poll.
      *
-     * @param deadline of a caller who will {@link #await} the client; null: nobody waits.
+     * @param deadline the deadline of a caller that will block in {@link #await}; null if no caller blocks.
      */
     SessionLink(
             final SessionContext context,
@@ -98,13 +98,19 @@ final class SessionLink implements AutoCloseable {
         return state == State.OPEN;
     }
 
-    /** Step of the try under way; FAILED where there is none. */
+    /**
+     * Returns the step of the current connection attempt: DONE if a session is open, FAILED if no attempt is in
+     * progress.
+     */
     ConnectState connectState() {
         final AsyncConnect attempt = connect;
         return isOpen() ? ConnectState.DONE : attempt == null ? ConnectState.FAILED : attempt.state();
     }
 
-    /** Whether a caller waits for the client, and will be told himself why there is no session. */
+    /**
+     * Returns whether a caller is blocked in {@link #await}. That caller gets connection failures as an exception, so
+     * they need not go to the error handler.
+     */
     boolean isAwaited() {
         return deadline != null;
     }
@@ -116,10 +122,10 @@ final class SessionLink implements AutoCloseable {
     /**
      * Polls a client until it is ready.
      *
-     * @param client   to be polled.
-     * @param isReady  whether it is.
-     * @param refusal  why the server does not take it though the session is open, if it said so.
-     * @throws StowageException saying why it is not ready, when the deadline is over or the server refused for good.
+     * @param client polls the client once.
+     * @param isReady returns whether the client is ready.
+     * @param refusal returns the server's refusal of the client within an open session, or null.
+     * @throws StowageException if the deadline expires or the server's refusal is permanent.
      */
     void await(final IntSupplier client, final BooleanSupplier isReady, final Supplier<@Nullable Refusal> refusal) {
         final Deadline end = Objects.requireNonNull(deadline);
@@ -133,7 +139,7 @@ final class SessionLink implements AutoCloseable {
             }
             final Refusal refused = refusal.get();
             final boolean isRefused = state == State.REFUSED || (refused != null && refused.isFinal());
-            // A try under way ends by itself then, and tells how far it came.
+            // An attempt in progress times out by itself, with a message that names the step it reached.
             if (isRefused || (state != State.CONNECTING && end.isOver(context.nanoClock()))) {
                 throw failure == null ? notTaken(refused, end) : failure;
             }
@@ -158,7 +164,10 @@ final class SessionLink implements AutoCloseable {
         return open.offer(buffer, offset, length);
     }
 
-    /** A chunk has got its id: goes on in this session where the server allows it, else ends it and opens the next at once. */
+    /**
+     * Switches to the id that a chunk has just been assigned. Keeps the session if the server supports that; otherwise
+     * closes it and reconnects without delay.
+     */
     void reopen() {
         final StowageClient open = session;
         if (open != null && open.takesRegisteredId()) {
@@ -201,7 +210,10 @@ final class SessionLink implements AutoCloseable {
         return 1 + pollConnect();
     }
 
-    /** Takes all steps that wait for nothing: where the thread comes round seldom, each poll costs seconds. */
+    /**
+     * Runs all connection steps that can proceed immediately. With one step per poll, a rarely polled client would take
+     * seconds to connect.
+     */
     private int pollConnect() {
         int steps = 0;
         while (state == State.CONNECTING && steps < MAX_STEPS && step() > 0) {
@@ -259,10 +271,10 @@ final class SessionLink implements AutoCloseable {
     }
 
     private void onFailure(final StowageException refused) {
-        // A last try that had hardly any time says less than the one before it.
+        // Keep the earlier error if the deadline cut the last attempt short; it is more informative.
         final boolean isCutShort =
                 deadline != null && deadline.isNearAt(attemptBeganNs) && deadline.isOver(context.nanoClock());
-        // Certificates are renewed while programs run: only a caller who waits gives up on one.
+        // Certificates can be renewed while a program runs, so a rejected one is final only for a blocked caller.
         final boolean isFinal = (deadline != null && refused.reason() == Reason.CREDENTIALS_WRONG)
                 || refused.result() == ResultCode.WRONG_CLUSTER
                 || refused.result() == ResultCode.FENCED

@@ -34,7 +34,7 @@ public final class StowageClient implements FrameSink, AutoCloseable {
         /** The session is open. */
         OPEN,
 
-        /** The server closed it, or its end of the connection is gone. */
+        /** The server closed the session, or the connection broke. */
         LOST,
 
         /** {@link #close()} was called. */
@@ -42,8 +42,8 @@ public final class StowageClient implements FrameSink, AutoCloseable {
     }
 
     /**
-     * Every so many turns that brought frames the clock and the connection are looked at all the same. The others spare whoever waits for a
-     * reply that time. So few that a client that polls once a second keeps its session too.
+     * While frames keep arriving, only one poll in this many reads the clock and checks the connection, which reduces
+     * reply latency. The number is small enough that a client that polls once a second still keeps its session alive.
      */
     private static final int BUSY_TURNS = 4;
 
@@ -216,7 +216,10 @@ public final class StowageClient implements FrameSink, AutoCloseable {
         }
     }
 
-    /** Whether another leader took over since this was asked last: what was not answered may not have arrived. */
+    /**
+     * Returns whether the leader has changed since the last call. If so, unanswered requests may or may not have
+     * arrived.
+     */
     boolean takeLeaderChange() {
         return transport.takeLeaderChange();
     }

@@ -3,31 +3,34 @@ package io.stowage.client;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 
-/** A session could not be opened, or a blocking call did not get its answer. The message is one line that says what to do. */
+/**
+ * Signals that a session could not be opened or was lost, or that a blocking call failed. The message is one line with
+ * the cause and the remedy.
+ */
 public final class StowageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Of the server; {@link ResultCode#NULL_VAL} without an answer. */
+    /** The server's result code, or {@link ResultCode#NULL_VAL} if there was no reply. */
     private final ResultCode result;
 
-    /** Of the server. */
+    /** The server's detailed reason for the result. */
     private final Reason reason;
 
     /**
-     * Without an answer of the server.
+     * Creates an exception for a failure without a reply from the server.
      *
-     * @param message one line.
+     * @param message a one-line description.
      */
     public StowageException(final String message) {
         this(message, ResultCode.NULL_VAL, Reason.NONE);
     }
 
     /**
-     * With the answer of the server.
+     * Creates an exception for a refusal by the server.
      *
-     * @param message one line.
-     * @param result  of the server.
-     * @param reason  of the server.
+     * @param message a one-line description.
+     * @param result the server's result code.
+     * @param reason the server's detailed reason.
      */
     public StowageException(final String message, final ResultCode result, final Reason reason) {
         super(message);
@@ -35,20 +38,12 @@ public final class StowageException extends RuntimeException {
         this.reason = reason;
     }
 
-    /**
-     * What the server answered.
-     *
-     * @return {@link ResultCode#NULL_VAL} where it did not.
-     */
+    /** {@return the server's result code, or {@link ResultCode#NULL_VAL} if there was no reply} */
     public ResultCode result() {
         return result;
     }
 
-    /**
-     * What stands behind the result.
-     *
-     * @return {@link Reason#NONE} where the server did not answer.
-     */
+    /** {@return the detailed reason for the failure, or {@link Reason#NONE} if none is known} */
     public Reason reason() {
         return reason;
     }

@@ -19,17 +19,21 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to a door for TLS, and the streams on it: one for each session. Whichever stream is polled reads for all, and puts their
- * frames into their inboxes. Streams may belong to different threads; their frames are handed over outside the connection's lock.
+ * A TLS connection to a server that multiplexes one stream for each session. Polling any stream reads the socket for
+ * all of them, and sorts the frames into their inboxes. Streams may belong to different threads; frames are delivered
+ * outside the connection's lock.
  */
 final class TlsConnection {
-    /** Above what any server's response channel carries. */
+    /** The limit on a received frame, in bytes. It is higher than any server's response channel allows. */
     private static final int MAX_FRAME_LENGTH = 128 << 20;
 
-    /** What waits for the socket before an offer is pushed back, bytes. */
+    /** The number of buffered unsent bytes at which offers fail with back pressure. */
     private static final int MAX_UNSENT = 256 << 10;
 
-    /** What waits for a stream that is not polled while others are, bytes. */
+    /**
+     * The number of bytes that may queue up for a stream that is not polled while others are. Beyond it, the stream
+     * fails.
+     */
     private static final int MAX_UNREAD = 1 << 20;
 
     private static final int RECORD_LENGTH = 16 << 10;
@@ -48,25 +52,31 @@ final class TlsConnection {
     private final AtomicLong heardCount = new AtomicLong();
     private volatile @Nullable String failure;
 
-    /** The frames of one session. Belongs to that session's thread. */
+    /** One session's stream on the shared connection. Only that session's thread may use it. */
     final class Stream implements AutoCloseable {
         private final int id = nextStream++;
         private ExpandableRingBuffer filled = inbox();
         private ExpandableRingBuffer taken = inbox();
         private volatile boolean isOverrun;
 
-        /** Positive if taken, else a code of {@link OfferCode}. */
+        /** Offers a frame. Returns a positive value if it was accepted, otherwise an {@link OfferCode}. */
         long offer(final DirectBuffer frame, final int offset, final int length) {
             return send(id, frame, offset, length);
         }
 
-        /** Hands over what has arrived; a frame for which the consumer answers false comes again. Returns the bytes that were taken. */
+        /**
+         * Delivers received frames, and returns the number of bytes consumed. A frame for which the consumer returns
+         * false is delivered again.
+         */
         int poll(final ExpandableRingBuffer.MessageConsumer frames, final int limit) {
             exchange(this);
             return taken.consume(frames, limit);
         }
 
-        /** Why nothing more will arrive; null until the frames before the end were taken. */
+        /**
+         * Returns why the stream has ended, or null if it has not. A connection failure is reported only after all
+         * earlier frames have been consumed.
+         */
         @Nullable
         String loss() {
             if (isOverrun) {
@@ -75,12 +85,12 @@ final class TlsConnection {
             return failure == null || !taken.isEmpty() || hasNews(this) ? null : failure;
         }
 
-        /** Whether one end has refused the other's certificate. */
+        /** Returns whether the connection failed because one side rejected the other's certificate. */
         boolean isOfCertificates() {
             return isOfCertificates;
         }
 
-        /** How far a connection has come that gets no further. */
+        /** Describes the stage at which connecting has stalled, for a timeout message. */
         String obstacle() {
             return socket.isSecure()
                     ? "it did not answer"
@@ -91,7 +101,7 @@ final class TlsConnection {
             return socket.isSecure();
         }
 
-        /** Grows whenever something arrives on the connection, for whichever stream. */
+        /** Returns a counter that increases whenever data arrives for any stream of the connection. */
         long heardCount() {
             return heardCount.get();
         }
@@ -120,7 +130,7 @@ final class TlsConnection {
         return stream;
     }
 
-    /** One more stream; null where the connection is over. */
+    /** Adds a stream to the connection; returns null if the connection has failed or closed. */
     synchronized @Nullable Stream join() {
         return failure == null ? first() : null;
     }
@@ -129,7 +139,10 @@ final class TlsConnection {
         return new ExpandableRingBuffer(0, ExpandableRingBuffer.MAX_CAPACITY, false);
     }
 
-    /** The first frame after a poll leaves at once. Those that follow it share records and system calls, until the next poll at the latest. */
+    /**
+     * Sends a frame on a stream. The first frame after a poll is written immediately. Later ones are batched into
+     * shared TLS records and system calls, until the next poll at the latest.
+     */
     private synchronized long send(final int stream, final DirectBuffer frame, final int offset, final int length) {
         if (outLength >= MAX_UNSENT) {
             flush();
@@ -151,7 +164,10 @@ final class TlsConnection {
         return 1;
     }
 
-    /** A stream that has not taken all its frames reads no more, so that the server feels it. */
+    /**
+     * Reads from and flushes to the socket for a polled stream. A stream with unconsumed frames does not read, which
+     * applies back pressure to the server.
+     */
     private synchronized void exchange(final Stream polled) {
         hasSentSincePoll = false;
         if (polled.taken.isEmpty()) {
@@ -169,7 +185,10 @@ final class TlsConnection {
         return !stream.filled.isEmpty();
     }
 
-    /** For all streams. The one that is polled, if any, takes its frames at once, however long they are. */
+    /**
+     * Reads the socket and distributes the frames to all streams. The polled stream, if any, is exempt from
+     * {@code MAX_UNREAD}, because it consumes its frames immediately.
+     */
     private void read(final @Nullable Stream polled) {
         final int before = in.position();
         IOException ended = null;
@@ -226,7 +245,7 @@ final class TlsConnection {
             socket.write(outView.clear().limit(outLength));
             outLength = outView.position() == 0 ? outLength : outView.compact().position();
         } catch (final IOException e) {
-            // The server may have said why before it closed.
+            // The server may have sent the reason before it closed the connection.
             read(null);
             fail(explain(e));
         }

@@ -12,11 +12,11 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the connections of {@code tls:} channels. The server's certificate must name the host as the channel does. The files are read again
- * for new connections, so they can be changed while a program runs.
+ * Creates the connections for {@code tls:} channels. The server's certificate must match the host name in the channel.
+ * The PEM files are read again for new connections, so certificates can be rotated without a restart.
  *
- * <p>Chunks that are given the same connector share one connection to a server; every other session has its own. Thread-safe, has no
- * thread, and needs no closing: a connection ends with its last session.
+ * <p>Chunks that use the same connector share one connection to a server; every other session has its own. The
+ * connector is thread-safe, starts no thread and needs no closing: a connection closes with its last session.
  */
 public final class TlsConnector {
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(1);
@@ -28,10 +28,10 @@ public final class TlsConnector {
     private @Nullable InetSocketAddress lastServing;
 
     /**
-     * Reads the files a first time.
+     * Creates a connector and validates its files by reading them.
      *
-     * @param files whom to trust, and what to show.
-     * @throws StowageException saying which file cannot be used, and why.
+     * @param files the trusted CAs, and the client's certificate and key.
+     * @throws StowageException if a file cannot be used; the message names the file and the reason.
      */
     public TlsConnector(final TlsFiles files) {
         this.files = files;
@@ -40,10 +40,10 @@ public final class TlsConnector {
     }
 
     /**
-     * Opens a stream to a door.
+     * Opens a stream to a TLS endpoint, on an existing shared connection if {@code isShared} is true and there is one.
      *
-     * @param name    as the channel has it.
-     * @param address where it leads.
+     * @param name the unresolved endpoint from the channel.
+     * @param address its resolved address.
      */
     synchronized TlsConnection.Stream open(
             final InetSocketAddress name, final InetSocketAddress address, final boolean isShared) throws IOException {
@@ -59,7 +59,7 @@ public final class TlsConnector {
         return connection.first();
     }
 
-    /** The door that gave the last session: the one to try first. */
+    /** Returns the endpoint that accepted the last session, which should be tried first, or null. */
     synchronized @Nullable InetSocketAddress lastServing() {
         return lastServing;
     }
@@ -74,7 +74,7 @@ public final class TlsConnector {
             try {
                 context = files.read();
             } catch (final StowageException halfReplaced) {
-                // Those of before stay. If they are no longer good, the handshake tells.
+                // Keep the previous certificates. If they are no longer valid, the handshake reports that.
             }
         }
         final SSLEngine engine = context.createSSLEngine(name.getHostString(), name.getPort());

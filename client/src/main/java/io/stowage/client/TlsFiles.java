@@ -21,24 +21,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * The PEM files of one end of a TLS connection.
  *
- * @param ca          certificates of the authorities that may vouch for the other end; null: those that this JVM trusts.
- * @param certificate of this end, followed by those between it and its authority; null: it shows none.
- * @param key         private key of that certificate, without a passphrase; null: it is in the certificate's file.
+ * @param ca the CA certificates with which to verify the peer; null for the JVM's trust store.
+ * @param certificate this end's certificate, followed by any intermediate certificates; null to present none.
+ * @param key the certificate's private key, without a passphrase; null if it is in the certificate file.
  */
 public record TlsFiles(
         @Nullable Path ca,
         @Nullable Path certificate,
         @Nullable Path key) {
-    /** The only version of TLS that is spoken. */
+    /** The only supported TLS version. */
     public static final String VERSION = "TLSv1.3";
 
     private static final char[] NO_PASSWORD = {};
 
     /**
-     * Reads the files as they are now.
+     * Reads the current contents of the files.
      *
-     * @return what makes engines with them.
-     * @throws StowageException saying which file cannot be used, and why.
+     * @return an SSL context with their keys and trusted CAs.
+     * @throws StowageException if a file cannot be used; the message names the file and the reason.
      */
     public SSLContext read() {
         try {
@@ -51,9 +51,9 @@ public record TlsFiles(
     }
 
     /**
-     * Reads this end's certificates.
+     * Reads this end's certificate chain.
      *
-     * @return its own first; none where it shows none.
+     * @return the chain, leaf certificate first; empty if no certificate is configured.
      * @throws StowageException if the file cannot be used.
      */
     public List<X509Certificate> chain() {
@@ -71,7 +71,7 @@ public record TlsFiles(
             throw new StowageException(
                     "the key in " + keyFile + " does not match the first certificate in " + certificate);
         }
-        // Of the JDK's stores this one spends no time on deriving a key from the password.
+        // JKS is the JDK key store type that spends no time deriving a key from the password.
         final KeyStore store = emptyStore();
         store.setKeyEntry("own", own, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
         final KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
@@ -95,7 +95,10 @@ public record TlsFiles(
         return store;
     }
 
-    /** Else each handshake would fail, and only the other end would know why. */
+    /**
+     * Returns whether the private key matches the public key. Without this check, a mismatch would fail every
+     * handshake, and only the peer would see the cause.
+     */
     private static boolean isPair(final PrivateKey own, final PublicKey certified) throws GeneralSecurityException {
         final Signature signature = Signature.getInstance(
                 switch (own.getAlgorithm()) {

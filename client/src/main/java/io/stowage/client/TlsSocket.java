@@ -12,17 +12,20 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import org.agrona.CloseHelper;
 
-/** A TCP connection under the JDK's TLS, which never blocks and has no thread: each call does what can be done now. Not thread-safe. */
+/**
+ * A non-blocking TLS client socket built on the JDK's {@code SSLEngine}. It has no thread of its own, so it makes
+ * progress only when called. Not thread-safe.
+ */
 final class TlsSocket implements AutoCloseable {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final SocketChannel channel;
     private final SSLEngine engine;
 
-    /** Is being filled. */
+    /** Encrypted bytes received and not yet decrypted. Kept in write mode. */
     private final ByteBuffer arrived;
 
-    /** Is being emptied. */
+    /** Encrypted bytes waiting to be sent. Kept in read mode. */
     private final ByteBuffer leaving;
 
     private boolean isSecure;
@@ -48,17 +51,17 @@ final class TlsSocket implements AutoCloseable {
         return channel.isConnected();
     }
 
-    /** Whether the server has proved who it is. */
+    /** Returns whether the TLS handshake has completed, which authenticates the server. */
     boolean isSecure() {
         return isSecure;
     }
 
-    /** The room that {@link #read} needs to go on, bytes. */
+    /** Returns the number of free bytes that {@link #read} needs in its buffer to make progress. */
     int roomNeeded() {
         return engine.getSession().getApplicationBufferSize();
     }
 
-    /** Goes on with the handshake, and adds what has arrived to a buffer, as far as that has room. */
+    /** Advances the handshake, and appends as much decrypted data to the buffer as is available and fits. */
     void read(final ByteBuffer plain) throws IOException {
         if (!channel.finishConnect()) {
             return;
@@ -74,7 +77,7 @@ final class TlsSocket implements AutoCloseable {
                 return;
             }
             if (status == SSLEngineResult.Status.BUFFER_UNDERFLOW) {
-                // One system call a poll: what comes meanwhile is for the next.
+                // Read the socket once per poll; data that arrives meanwhile waits for the next poll.
                 final int count = hasAsked ? 0 : channel.read(arrived);
                 hasAsked = true;
                 if (count < 0) {
@@ -87,7 +90,7 @@ final class TlsSocket implements AutoCloseable {
         }
     }
 
-    /** Sends of a buffer what the socket takes now; nothing before the handshake is over. */
+    /** Sends as much of the buffer as the socket accepts now. Sends nothing until the handshake has completed. */
     void write(final ByteBuffer plain) throws IOException {
         while (isSecure && flush() && plain.hasRemaining()) {
             if (wrap(plain).bytesProduced() == 0) {
@@ -96,7 +99,7 @@ final class TlsSocket implements AutoCloseable {
         }
     }
 
-    /** Does what TLS itself has to; false while the socket takes no more of it. */
+    /** Runs the pending TLS handshake steps. Returns false if they are blocked by a full socket buffer. */
     private boolean shakeHands() throws IOException {
         while (true) {
             final HandshakeStatus status = engine.getHandshakeStatus();
@@ -141,7 +144,7 @@ final class TlsSocket implements AutoCloseable {
         return !leaving.hasRemaining();
     }
 
-    /** Tells the server why, where TLS knows a reason and the socket takes it. */
+    /** Closes the socket, after a best-effort attempt to send the TLS alert that gives the reason. */
     @Override
     public void close() {
         try {
@@ -151,18 +154,21 @@ final class TlsSocket implements AutoCloseable {
                 flush();
             }
         } catch (final IOException gone) {
-            // Nobody is left to be told.
+            // The peer has already disconnected.
         } finally {
             CloseHelper.quietClose(channel);
         }
     }
 
-    /** Otherwise the kernel keeps retransmitting after the close, and old commands could arrive after those of the next connection. */
+    /**
+     * Makes {@code close} reset the connection and discard unsent data. Otherwise the kernel keeps retransmitting after
+     * the close, and old commands could arrive after those of the next connection.
+     */
     void discardUnsentOnClose() {
         try {
             channel.setOption(StandardSocketOptions.SO_LINGER, 0);
         } catch (final IOException closed) {
-            // It is closed already.
+            // The socket is already closed.
         }
     }
 }

@@ -17,19 +17,25 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session at a door for TLS. TCP does not tell of a server that stands still or is cut off, so a client that hears nothing sends
- * keepalives, which the door sends back. The session ends with its leader.
+ * The transport for a session over TLS. TCP does not detect a stalled or partitioned server, so a client that receives
+ * nothing sends keepalives, which the server echoes. The session does not survive a leader change.
  */
 final class TlsTransport implements Transport {
     private static final int FRAME_LIMIT = 64;
     private static final long QUIET_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Where another member may have taken over, and where there is nobody else to go to. */
+    /**
+     * The response timeout for a cluster member. It is shorter than that for a single server, because another member
+     * may have taken over.
+     */
     private static final long MEMBER_SILENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long SERVER_SILENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A chunk's own keepalives keep its session, unless they are rare. */
+    /**
+     * A chunk sends a session keepalive only after this long without sending anything; normally its own keepalives keep
+     * the session open.
+     */
     private static final long CHUNK_PAUSE_NS = TimeUnit.SECONDS.toNanos(3);
 
     private static final Header NO_HEADER = new Header(0, 0);
@@ -123,7 +129,10 @@ final class TlsTransport implements Transport {
         return (identity.role() != Role.CHUNK || context.nanoClock().nanoTime() - sentNs >= CHUNK_PAUSE_NS) && ask();
     }
 
-    /** The silence counts from the question, so a thread that comes round late is not taken for a silent server. */
+    /**
+     * Sends a keepalive after a second without incoming data, and aborts the connection if no reply follows. The
+     * timeout runs from the keepalive, so that late polling is not mistaken for an unresponsive server.
+     */
     @Override
     public void probe(final long nowNs) {
         if (stream.heardCount() != heardCount || isHolding || frameCount > 0) {
@@ -131,7 +140,7 @@ final class TlsTransport implements Transport {
             heardNs = nowNs;
             hasAsked = false;
         } else if (!hasAsked && nowNs - heardNs >= QUIET_NS) {
-            // Pushed back is as good as asked: then the server has something to take.
+            // Start the timeout even on back pressure: the server then has unread data to respond to.
             ask();
             hasAsked = true;
             askedNs = nowNs;

@@ -18,17 +18,23 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a session at a door for TLS. Of a cluster it asks first who served last, and the next member as soon as that one refuses or has
- * taken half a second; a slow one keeps its chance. A leader that a follower names is asked at once, if the channel has it: a client goes
- * nowhere that it was not told of.
+ * Opens a session over TLS.
+ *
+ * <p>With a cluster, it tries the member that accepted the last session first. It starts on the next member as soon as
+ * an attempt fails or has taken half a second, and slow attempts continue in parallel. A redirect to the leader is
+ * followed immediately, but only if the channel lists that leader: the client never connects to an address that it was
+ * not configured with.
  */
 final class TlsTransportConnect implements TransportConnect {
     private static final long HEAD_START_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** Before a member is asked again. Half of it is added to a failover, on average; each attempt costs the member a TLS handshake. */
+    /**
+     * The delay before a member is tried again. On average, half of it is added to the failover time; each attempt
+     * costs the member a TLS handshake.
+     */
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /** Chunks are many, and no write waits for their sessions. */
+    /** The longer retry delay for chunks: there are many of them, and no write waits for their sessions. */
     private static final long CHUNK_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final long DEAD_NS = TimeUnit.SECONDS.toNanos(4);
@@ -39,7 +45,7 @@ final class TlsTransportConnect implements TransportConnect {
     private Deadline deadline;
     private ConnectState state = ConnectState.AWAIT_PUBLICATION;
 
-    /** What is tried with one door. */
+    /** The state of connecting to one endpoint, including its retries. */
     private final class Attempt {
         private final InetSocketAddress name;
         private final String text;
@@ -60,7 +66,7 @@ final class TlsTransportConnect implements TransportConnect {
             this.text = new HostPort(name.getHostString(), name.getPort()).toString();
         }
 
-        /** Whether its session is open. */
+        /** Advances this attempt, and returns whether its session is now open. */
         boolean poll(final long nowNs) {
             if (stream == null && isWorthRepeating && nowNs - notBeforeNs >= 0) {
                 open(nowNs);
@@ -127,19 +133,21 @@ final class TlsTransportConnect implements TransportConnect {
             final String noLeader = refusal.reason() == Reason.NO_MAJORITY
                     ? ResultText.of(refusal.result(), refusal.reason(), 0, 0)
                     : "it knows of no leader";
-            // A member that has just lost the leadership sends a sentence in place of an endpoint.
+            // A member that has just lost the leadership sends an explanation instead of an endpoint.
             giveUp(
                     leader.contains(":") ? "it is a follower of " + leader + "; list all members" : noLeader,
                     true,
                     nowNs);
         }
 
-        /** The next that has not had its turn need not wait for this one any more. */
+        /**
+         * Ends this attempt with a failure, schedules any retry, and lets the next untried endpoint start immediately.
+         */
         private void giveUp(final String why, final boolean isFollower, final long nowNs) {
             close();
             failure = why;
             notBeforeNs = nowNs + (identity.role() == Role.CHUNK ? CHUNK_PAUSE_NS : PAUSE_NS);
-            // With a follower about, any member that does not answer now may lead in a moment.
+            // Once a follower has replied, keep retrying all members: any of them may be about to become the leader.
             isWorthRepeating = isFollower;
             final boolean isElecting =
                     attempts.stream().anyMatch(other -> other.failure != null && other.isWorthRepeating);
@@ -156,7 +164,10 @@ final class TlsTransportConnect implements TransportConnect {
             return failure == null && stream == null && nowNs - notBeforeNs >= 0;
         }
 
-        /** A connection that chunks share must not outlive its server because one of them is always waiting on it. */
+        /**
+         * Aborts the connection if nothing has arrived for {@code DEAD_NS} since this attempt began. Otherwise chunks
+         * that keep retrying could hold a shared connection to a dead server open forever.
+         */
         void breakOffIfDead(final long nowNs) {
             if (stream != null && stream.heardCount() == heardAtOpen && nowNs - openedNs >= DEAD_NS) {
                 stream.breakOff(stream.obstacle());

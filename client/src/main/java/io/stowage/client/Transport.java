@@ -6,47 +6,64 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What carries the frames of one open session: straight to a standalone server, or to whichever member of a cluster leads.
- * Never blocks and never throws for back pressure. Not thread-safe.
+ * Carries the frames of one open session to and from a standalone server or a cluster's leader. Never blocks, and does
+ * not throw on back pressure. Not thread-safe.
  */
 interface Transport extends AutoCloseable {
-    /** Number of the session at the server. */
+    /** Returns the id that the server assigned to the session. */
     long sessionId();
 
-    /** Member that leads; -1 for a standalone server. */
+    /** Returns the leader's member id, or -1 for a standalone server or a datagram session. */
     int leaderMember();
 
-    /** The longest frame that {@link #offer} takes, bytes. */
+    /** Returns the maximum frame length that {@link #offer} accepts, in bytes. */
     int maxFrameLength();
 
-    /** Offers a frame of at most that length: positive if taken, else a code of {@link OfferCode}. */
+    /**
+     * Offers a frame of at most {@link #maxFrameLength} bytes. Returns a positive value if it was accepted, otherwise
+     * an {@link OfferCode}.
+     */
     long offer(DirectBuffer frame, int offset, int length);
 
-    /** Hands over what arrived, frame by frame; one for which the handler answers ABORT comes again. */
+    /**
+     * Delivers received frames, and returns the amount of work done. A frame for which the handler returns ABORT is
+     * delivered again.
+     */
     int poll(ControlledFragmentHandler frames);
 
-    /** Tells the server that the client is there; false to try again with the next poll. */
+    /** Sends a session keepalive. Returns false if the caller should try again at the next poll. */
     boolean keepAlive();
 
-    /** Finds out, if that is due, whether a server that does not answer has been restarted; {@link #loss()} tells. */
+    /**
+     * Checks, when due, whether an unresponsive server has restarted or stopped. The result appears in {@link #loss()}.
+     */
     default void probe(final long nowNs) {}
 
-    /** Whether the session goes on under the id that a chunk is given in it; else that takes another session. */
+    /**
+     * Returns whether a chunk can keep using this session after registration has assigned its id. If not, it must open
+     * a new session.
+     */
     default boolean takesRegisteredId() {
         return false;
     }
 
-    /** Why this carries nothing any more, in one line; null while it does. */
+    /** Returns one line that explains why the session was lost, or null if it was not. */
     @Nullable
     String loss();
 
-    /** Whether another leader took over since this was asked last: what was not answered may not have arrived. */
+    /**
+     * Returns whether the leader has changed since the last call. If so, unanswered requests may or may not have
+     * arrived.
+     */
     boolean takeLeaderChange();
 
-    /** Tells the server, as far as the way there takes it, that the session ends. Only before {@link #close()}. */
+    /**
+     * Notifies the server that the session is ending, on a best-effort basis. Must not be called after
+     * {@link #close()}.
+     */
     void endSession();
 
-    /** Lets go of everything that is not shared. Idempotent. */
+    /** Releases all resources that are not shared. Idempotent. */
     @Override
     void close();
 }

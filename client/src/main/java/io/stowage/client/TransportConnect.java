@@ -4,19 +4,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens a session over one kind of transport, step by step. Never blocks. */
 interface TransportConnect extends AutoCloseable {
-    /** The step that is due. */
+    /** Returns the current step of the connection attempt. */
     ConnectState state();
 
     /**
-     * Does what can be done now.
+     * Advances the connection attempt without blocking.
      *
-     * @return what carries the session once the server said that it is open, else null.
-     * @throws StowageException when it was refused or not opened in time; everything is closed then.
+     * @return the transport once the server has accepted the session, otherwise null.
+     * @throws StowageException if the session is refused or the attempt times out; all its resources are then closed.
      */
     @Nullable
     Transport poll();
 
-    /** Gives up: closes what was opened, unless a transport was handed over. Idempotent. */
+    /**
+     * Cancels the attempt and closes its resources, except for a transport that {@link #poll} has returned. Idempotent.
+     */
     @Override
     void close();
 }

@@ -9,15 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What came of one item of a reservation.
+ * The result of one item of a reservation request.
  *
- * @param result       of the item.
- * @param segmentBytes nominal bytes of each segment.
- * @param locations    the chunks of each extent.
- * @param funnel       where it was not granted in full.
+ * @param result the item's result code.
+ * @param segmentBytes the nominal size of each segment.
+ * @param locations for each granted extent, the chunk ids of its segments.
+ * @param funnel the number of chunks that passed each placement filter; meaningful only if the item was not granted in
+ *     full.
  */
 public record AllocatedItem(ResultCode result, long segmentBytes, List<List<Integer>> locations, Funnel funnel) {
-    /** Carries the reason along: one component more would break the record patterns of programs written for 0.2. */
+    /**
+     * A list of locations that also holds the item's refusal reason. Adding the reason as a record component would
+     * break the record patterns of programs written for version 0.2.
+     */
     private static final class Locations extends AbstractList<List<Integer>> {
         private final List<List<Integer>> extents;
         private final Reason reason;
@@ -38,18 +42,22 @@ public record AllocatedItem(ResultCode result, long segmentBytes, List<List<Inte
         }
     }
 
-    /** {@return why it was not granted in full; NONE where it was, and from a server of 0.2 or older} */
+    /**
+     * {@return why the item was not granted in full; {@code NONE} if it was, or if the server is of version 0.2 or
+     * older}
+     */
     public Reason reason() {
         return locations instanceof Locations told ? told.reason : Reason.NONE;
     }
 
     /**
-     * Whether what is missing will be granted without anybody doing anything; a report hastens that.
+     * Returns whether the refusal is temporary, so that a retry can succeed without operator action. Sending a space
+     * report can shorten the wait.
      *
-     * <p>Where the server tells no reason this is a guess: chunks are not healthy, and none of the others lacks space. Those may be lost for good,
-     * so do not wait for ever then.
+     * <p>If the server gives no reason, the result is a guess: true if some chunks are unhealthy and none of the others
+     * lacks space. Those chunks may never return, so limit the retries in that case.
      *
-     * @return true if the same request should be sent again in a while.
+     * @return true if the same request should be sent again later.
      */
     public boolean waitingHelps() {
         final Reason reason = reason();
@@ -63,10 +71,10 @@ public record AllocatedItem(ResultCode result, long segmentBytes, List<List<Inte
     }
 
     /**
-     * Reads a reply in one go. Allocates: for programs that ask now and then, not for those that count each microsecond.
+     * Decodes all items of a reservation reply. This allocates objects, so avoid it on latency-critical paths.
      *
-     * @param reply of an extent manager's listener; stays as it is.
-     * @return its items, in the order of the request.
+     * @param reply the reply passed to an extent manager's listener; its buffer is not modified.
+     * @return the items, in the order of the request.
      */
     public static List<AllocatedItem> listOf(final ReserveForAllocationReplyDecoder reply) {
         final List<AllocatedItem> all = new ArrayList<>();

@@ -5,26 +5,28 @@ import io.stowage.codecs.RebalanceReplyDecoder;
 import io.stowage.codecs.Tier;
 
 /**
- * How uneven a tier of a pool is, and how its balance goes.
+ * The imbalance of one tier of a pool, and the progress of balancing it. Sizes count thin data as stored, not at its
+ * nominal size.
  *
- * @param toMoveBytes      what chunks that stay hold beyond their targets: the least that must move, bytes as stored.
- * @param underWayBytes    moves that were granted and are not yet reported, bytes as stored.
- * @param movedBytes       moved since the last start, bytes as stored.
- * @param busiestBytes     what the busiest chunk has yet to read and write, bytes.
- * @param runningMs        for how long it has run, milliseconds; 0: it has not begun.
- * @param idleMs           for how long nothing has moved, milliseconds.
- * @param soonestMs        it ends no sooner than in so many milliseconds, if nothing else happens.
- * @param latestMs         and no later; 0: nothing is left, or no copy has been timed yet.
- * @param pool             pool id.
- * @param fullestPpm       fill of the fullest chunk that takes part, parts per million.
- * @param emptiestPpm      the same of the emptiest.
- * @param fullestAfterPpm  highest target, parts per million of its chunk.
- * @param emptiestAfterPpm lowest target.
- * @param offPpm           the most that a chunk is off its target, parts per million of its capacity.
- * @param boundChunks      chunks in domains that spread keeps fuller or emptier than the others.
- * @param leftOutChunks    chunks that an operator has left out.
- * @param tier             tier.
- * @param state            whether it runs, or why not.
+ * @param toMoveBytes the minimum that must still move: the data above their targets on chunks that stay in the pool.
+ * @param underWayBytes the size of moves that were granted but not reported yet.
+ * @param movedBytes the data moved since balancing last started.
+ * @param busiestBytes the data that the busiest chunk must still read and write.
+ * @param runningMs how long balancing has been running; 0 if it has not started.
+ * @param idleMs the time since data last moved.
+ * @param soonestMs the lower estimate of the remaining time, if nothing else changes.
+ * @param latestMs the upper estimate of the remaining time; 0 if nothing is left or no copy has been timed yet.
+ * @param pool the pool id.
+ * @param fullestPpm the usage of the fullest participating chunk, in parts per million.
+ * @param emptiestPpm the usage of the emptiest participating chunk, in parts per million.
+ * @param fullestAfterPpm the highest target usage of a chunk, in parts per million.
+ * @param emptiestAfterPpm the lowest target usage of a chunk, in parts per million.
+ * @param offPpm the largest deviation of a chunk from its target, in parts per million of its capacity.
+ * @param boundChunks the number of chunks whose failure domain must stay fuller or emptier than the others to preserve
+ *     spread.
+ * @param leftOutChunks the number of chunks that an operator has excluded from balancing.
+ * @param tier the tier.
+ * @param state whether balancing is running, or why not.
  */
 public record BalanceRow(
         long toMoveBytes,

@@ -7,20 +7,20 @@ import io.stowage.codecs.RebalanceReplyDecoder;
 import java.util.List;
 
 /**
- * What holds for the balance of all pools, the modes of the cluster, and each pool.
+ * The state of balancing: its cluster-wide schedule, the cluster's data movement modes, and the progress in each pool.
  *
- * @param plan               number of the newest plan.
- * @param performanceLoadPpm how full the PERFORMANCE tier is, parts per million.
- * @param startMinute        first minute of the window.
- * @param endMinute          minute after its last; equal to the start: 24 hours.
- * @param offsetMinutes      by how much these are ahead of UTC.
- * @param days               days on which it opens, a bit each from Monday as the lowest; 0: all.
- * @param paused             an operator has paused balance.
- * @param inWindow           the window is open now.
- * @param migrate            what to migrate first.
- * @param drain              how hard to sink.
- * @param elevate            elevating is allowed.
- * @param pools              one for each pool and tier that has capacity.
+ * @param plan the number of the latest balance plan.
+ * @param performanceLoadPpm the usage of the PERFORMANCE tier, in parts per million.
+ * @param startMinute the start of the window in which balancing may run, in minutes after local midnight.
+ * @param endMinute the exclusive end of the window; if equal to the start, the window lasts 24 hours.
+ * @param offsetMinutes the number of minutes by which the window's local time is ahead of UTC.
+ * @param days the bit mask of the days on which the window opens, with Monday as bit 0; 0 for every day.
+ * @param paused whether an operator has paused balancing.
+ * @param inWindow whether the window is open now.
+ * @param migrate which kinds of moves have priority.
+ * @param drain how aggressively data sinks from the PERFORMANCE tier to the CAPACITY tier.
+ * @param elevate whether data may move up to the PERFORMANCE tier.
+ * @param pools one row for each pool and tier that has capacity.
  */
 public record BalanceStatus(
         long plan,

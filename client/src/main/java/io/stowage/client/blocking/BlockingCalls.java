@@ -17,7 +17,10 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
-/** One command at a time: sends it, polls until its answer is there or its time is over. */
+/**
+ * Makes synchronous calls through an {@link OperatorClient}: sends one command at a time, and polls until its reply
+ * arrives or it times out.
+ */
 final class BlockingCalls implements QueryChannel, AutoCloseable {
     private static final int NO_MEMBER = -1;
 
@@ -39,10 +42,13 @@ final class BlockingCalls implements QueryChannel, AutoCloseable {
     private boolean isFinal;
     private long polledNs;
 
-    /** Nothing was heard in the session since it was left alone for a while. */
+    /**
+     * Whether the server may have timed the session out: polling paused for a keepalive interval, and no reply has
+     * arrived since.
+     */
     private boolean isDoubtful;
 
-    /** Waits for the first session. */
+    /** Connects, and blocks until the session is open. */
     BlockingCalls(final SessionContext session, final long timeoutNs) {
         this.timeoutNs = timeoutNs;
         clock = session.nanoClock();
@@ -58,12 +64,15 @@ final class BlockingCalls implements QueryChannel, AutoCloseable {
         return client;
     }
 
-    /** Member that leads, as far as is known; -1: a standalone server. */
+    /** Returns the id of the last known leader, or -1 for a standalone server. */
     int leaderMember() {
         return leaderMember;
     }
 
-    /** One step of the client. After a pause the server may have ended the session, and what is sent in it would be lost. */
+    /**
+     * Polls the client once. After a long gap between polls, marks the session as possibly expired, because a command
+     * sent in an expired session would be lost.
+     */
     int poll() {
         final long nowNs = clock.nanoTime();
         isDoubtful |= nowNs - polledNs >= keepAliveIntervalNs;
@@ -71,7 +80,10 @@ final class BlockingCalls implements QueryChannel, AutoCloseable {
         return client.poll();
     }
 
-    /** Sends by the supplier, which returns a correlation id or a code, and waits. The reply stands at offset 0. */
+    /**
+     * Sends a command and blocks until its reply is in {@link #reply()}, at offset 0. {@code send} returns a
+     * correlation id or an offer code. A session that may have expired is tested with a query first.
+     */
     FrameReader call(final LongSupplier send) {
         final long deadlineNs = clock.nanoTime() + timeoutNs;
         poll();

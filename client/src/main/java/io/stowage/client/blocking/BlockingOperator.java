@@ -142,8 +142,8 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     /**
      * Creates a storage pool.
      *
-     * @param name of the pool.
-     * @return outcome and pool id.
+     * @param name the pool name.
+     * @return the outcome and the pool id.
      */
     public Created createPool(final String name) {
         final FrameReader reply = calls.call(() -> client.createPool(name));

@@ -64,9 +64,11 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator can ask: listings are put together from their pages. {@link BlockingOperator} asks in a session; {@link #over} asks by any
- * other way. Each call throws a {@link StowageException} where its query is refused. Servers of version 0.1 know nothing of recovery and what
- * steers it: these answers are empty. One thread at a time.
+ * Synchronous queries of a cluster's state. Each listing fetches all its pages and returns plain records.
+ *
+ * <p>{@link BlockingOperator} runs these queries over a session; {@link #over} runs them over any other channel. A
+ * refused query throws a {@link StowageException}. Servers of version 0.1 have no recovery state, so queries about it
+ * return empty results. Use it from one thread at a time.
  */
 public sealed class BlockingQueries permits BlockingOperator {
     private final QueryChannel channel;
@@ -84,20 +86,16 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Reads a cluster without a session of its own.
+     * Creates queries that run over a custom channel instead of a session.
      *
-     * @param channel takes each query to an engine, and brings its reply.
-     * @return the same rows as an operator gets.
+     * @param channel sends each query to an engine and returns its reply.
+     * @return queries with the same results as an operator's.
      */
     public static BlockingQueries over(final QueryChannel channel) {
         return new BlockingQueries(channel);
     }
 
-    /**
-     * All nodes.
-     *
-     * @return in the order of their ids.
-     */
+    /** {@return all nodes, ordered by id} */
     public List<NodeRow> nodes() {
         return listing(ReplyRows::node, after -> {
             final var reply = ask(begin(new NodesQueryEncoder()).after(after), new NodesReplyDecoder());
@@ -105,19 +103,16 @@ public sealed class BlockingQueries permits BlockingOperator {
         });
     }
 
-    /**
-     * All chunks.
-     *
-     * @return in the order of their ids.
-     */
+    /** {@return all chunks, ordered by id} */
     public List<ChunkRow> chunks() {
         return readChunks(ReplyRows::chunk);
     }
 
     /**
-     * Chunks that are DISCONNECTED, and what keeps them from being LOST.
+     * Lists the unresponsive (DISCONNECTED) chunks, with the time at which each becomes LOST or the reason why that is
+     * delayed.
      *
-     * @return one entry a chunk.
+     * @return one entry for each such chunk.
      */
     public List<SilentChunk> silentChunks() {
         return readChunks(row -> row.health() == Health.DISCONNECTED
@@ -130,11 +125,12 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * All chunks, with fields that {@link ChunkRow} does not have, such as their load.
+     * Lists all chunks through a custom mapping, which can read fields that {@link ChunkRow} lacks, such as the I/O
+     * load.
      *
-     * @param reader makes something of a row, which is valid only during the call; null leaves the chunk out.
-     * @param <T>    what it makes.
-     * @return in the order of their ids.
+     * @param reader converts a row, which is valid only during the call; it returns null to omit the chunk.
+     * @param <T> the type of the converted rows.
+     * @return the converted rows, ordered by chunk id.
      */
     public <T> List<T> readChunks(final Function<ChunksReplyDecoder.RowsDecoder, @Nullable T> reader) {
         return listing(reader, after -> {
@@ -144,19 +140,19 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Space by term, of all chunks.
+     * Returns the space accounting of all chunks.
      *
-     * @return one row a chunk and tier.
+     * @return one row for each chunk and tier.
      */
     public List<SpaceRow> space() {
         return space(0);
     }
 
     /**
-     * Space by term.
+     * Returns the space accounting of one chunk, or of all.
      *
-     * @param chunk id; 0: all.
-     * @return one row a chunk and tier.
+     * @param chunk a chunk id, or 0 for all chunks.
+     * @return one row for each chunk and tier.
      */
     public List<SpaceRow> space(final int chunk) {
         return listing(ReplyRows::space, after -> {
@@ -165,19 +161,15 @@ public sealed class BlockingQueries permits BlockingOperator {
         });
     }
 
-    /**
-     * All extent managers.
-     *
-     * @return in the order of their ids.
-     */
+    /** {@return all extent managers, ordered by id} */
     public List<EmRow> ems() {
         return ems(ReplyRows::em);
     }
 
     /**
-     * The prefetched placements of the extent managers, as of their last reports.
+     * Returns the prefetched placements of the extent managers, as of their last reports.
      *
-     * @return one entry for each that has any, in the order of their ids.
+     * @return one entry for each extent manager that has any, ordered by id.
      */
     public List<PrefetchRow> prefetched() {
         return ems(row -> row.prefetchedBytes() > 0
@@ -186,8 +178,8 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Extent managers whose report is waited for: since the state was started afresh nothing is placed before they have told what they hold, or
-     * were removed.
+     * Lists the extent managers that have not sent a space report since the server's state was started afresh. Nothing
+     * is placed until each has reported or been removed.
      *
      * @return their ids.
      */
@@ -205,19 +197,15 @@ public sealed class BlockingQueries permits BlockingOperator {
         });
     }
 
-    /**
-     * All storage pools.
-     *
-     * @return in the order of their ids.
-     */
+    /** {@return all storage pools, ordered by id} */
     public List<PoolRow> pools() {
         return listing(ReplyRows::pool, this::poolsPage);
     }
 
     /**
-     * The fill and the modes of all storage pools.
+     * Returns the tier usage and data movement modes of all storage pools.
      *
-     * @return in the order of their ids; none from a server before version 0.4.
+     * @return one row for each pool, ordered by id; empty from a server before version 0.4.
      */
     public List<PoolTiersRow> poolTiers() {
         return listing(PoolTiersRow::of, this::poolsPage);
@@ -237,11 +225,7 @@ public sealed class BlockingQueries permits BlockingOperator {
         return new Page<>(reply.next(), reply.rows());
     }
 
-    /**
-     * All zones, racks and bricks.
-     *
-     * @return in the order of their ids.
-     */
+    /** {@return all zones, racks and bricks, ordered by id} */
     public List<DomainRow> topology() {
         return listing(ReplyRows::domain, after -> {
             final var reply = ask(begin(new TopologyQueryEncoder()).after(after), new TopologyReplyDecoder());
@@ -249,32 +233,24 @@ public sealed class BlockingQueries permits BlockingOperator {
         });
     }
 
-    /**
-     * The configuration of the cluster.
-     *
-     * @return all keys.
-     */
+    /** {@return all cluster-wide settings, with their current values} */
     public List<ConfigRow> config() {
         return read(
                 ask(begin(new ConfigQueryEncoder()), new ConfigReplyDecoder()).rows(), ReplyRows::config);
     }
 
     /**
-     * Open reservations of an extent manager.
+     * Returns the reservations of an extent manager that its reports do not cover yet.
      *
-     * @param em id.
-     * @return by version.
+     * @param em the extent manager's id.
+     * @return one row for each space version.
      */
     public List<ReservationRow> reservations(final int em) {
         final var reply = ask(begin(new ReservationsQueryEncoder()).em(em), new ReservationsReplyDecoder());
         return read(reply.rows(), ReplyRows::reservation);
     }
 
-    /**
-     * Hash over the whole state.
-     *
-     * @return hash and position.
-     */
+    /** {@return the hash of the server's whole replicated state, with its log position} */
     public StateHash stateHash() {
         final StateHashReplyDecoder decoder = ask(begin(new StateHashQueryEncoder()), new StateHashReplyDecoder());
         final long position = decoder.header().position();
@@ -282,9 +258,7 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * By which rules the cluster decides.
-     *
-     * @return their level, the newest one, and who holds that back.
+     * {@return the cluster's active feature level, the newest supported level, and the members that block an upgrade}
      */
     public RulesStatus rules() {
         final StatusReplyDecoder s = askStatus();
@@ -305,11 +279,7 @@ public sealed class BlockingQueries permits BlockingOperator {
                                 .toList());
     }
 
-    /**
-     * Health and sums of the cluster.
-     *
-     * @return status.
-     */
+    /** {@return the cluster's health and totals} */
     public ClusterStatus status() {
         final StatusReplyDecoder s = askStatus();
         return new ClusterStatus(
@@ -339,18 +309,21 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * What each pool could lose and still rebuild, and what is kept for it.
+     * Returns the rebuild headroom: which failures each pool has enough free space to rebuild from, and how much space
+     * is set aside for that.
      *
-     * @return one row a pool and tier that has capacity.
+     * @return one row for each pool and tier that has capacity.
      */
     public List<HeadroomRow> headroom() {
         return headroomRows(ReplyRows::headroom);
     }
 
     /**
-     * How many extents still fit into each pool, and what free room is of no use.
+     * Returns how many more extents fit into each pool, and how much free space is unusable because it is unevenly
+     * distributed.
      *
-     * @return one row a pool and tier that has capacity, in the order of {@link #headroom}; none where the server is too old to know.
+     * @return one row for each pool and tier that has capacity, in the order of {@link #headroom}; empty if the server
+     *     is too old to report this.
      */
     public List<UsableRoomRow> usableRoom() {
         return headroomRows((row, configured) -> ReplyRows.usableRoom(row)).stream()
@@ -359,9 +332,11 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * What could be rebuilt of each pool's worst loss, and which room is missing for the rest.
+     * Estimates how much data could be rebuilt after each pool's worst loss of one failure domain, and how much more
+     * space the rest would need.
      *
-     * @return one row a pool and tier that has capacity, in the order of {@link #headroom}; none where the server is too old to know.
+     * @return one row for each pool and tier that has capacity, in the order of {@link #headroom}; empty if the server
+     *     is too old to report this.
      */
     public List<LossRow> worstLosses() {
         return headroomRows((row, configured) -> ReplyRows.loss(row)).stream()
@@ -370,9 +345,10 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Which widths of extents are in use.
+     * Returns the extent widths (numbers of segments per extent) that are in use.
      *
-     * @return one row a pool and tier that has capacity, in the order of {@link #headroom}; none where the server is too old to know.
+     * @return one row for each pool and tier that has capacity, in the order of {@link #headroom}; empty if the server
+     *     is too old to report this.
      */
     public List<WidthsRow> extentWidths() {
         return headroomRows((row, configured) -> new WidthsRow(row.widths(), (int) row.pool(), row.tier())).stream()
@@ -407,11 +383,7 @@ public sealed class BlockingQueries permits BlockingOperator {
         return LoadReport.read(this);
     }
 
-    /**
-     * The licence and what is used of it.
-     *
-     * @return licence.
-     */
+    /** {@return the licence limits and the current usage} */
     public Licence licence() {
         final LicenceReplyDecoder l = ask(begin(new LicenceQueryEncoder()), new LicenceReplyDecoder());
         return new Licence(
@@ -419,9 +391,9 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Where the members of the cluster shall run.
+     * Returns the host on which each cluster member should run.
      *
-     * @return the list in force, or what is configured.
+     * @return the current member list, or the configured members if no list has been set.
      */
     public MemberList memberList() {
         final var reply = ask(begin(new MemberListQueryEncoder()), new MemberListReplyDecoder());
@@ -430,10 +402,10 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * What the removal of a chunk would take.
+     * Returns what draining a chunk would require, without starting the drain.
      *
-     * @param chunk id.
-     * @return plan.
+     * @param chunk the chunk id.
+     * @return the data to move, and whether it fits elsewhere.
      */
     public RemovalPlan removalPlan(final int chunk) {
         final RemovalReplyDecoder r = ask(begin(new RemovalQueryEncoder()).chunk(chunk), new RemovalReplyDecoder());
@@ -442,10 +414,10 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Extent managers that have segments or reservations on a chunk: those that its removal waits for.
+     * Lists the extent managers that have segments or reservations on a chunk, and therefore block its removal.
      *
-     * @param chunk id.
-     * @return in the order of their ids; none of a chunk that is not known, or from a server before 0.3.
+     * @param chunk the chunk id.
+     * @return the extent managers, ordered by id; empty for an unknown chunk, or from a server before version 0.3.
      */
     public List<HolderRow> holders(final int chunk) {
         return listing(BlockingQueries::holder, after -> {
@@ -468,9 +440,9 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * What is missing, running and waiting.
+     * Returns the progress of recovery: missing segments, running copies and waiting rebuilds.
      *
-     * @return one entry an extent manager, in the order of their ids.
+     * @return one entry for each extent manager, ordered by id.
      */
     public List<RecoveryRow> recovery() {
         return ems(row -> row.repositions() == EmsReplyDecoder.RowsDecoder.repositionsNullValue()
@@ -489,9 +461,9 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Extent managers that have lost data, or are silent.
+     * Lists the extent managers that have unrecoverable segments or are unresponsive.
      *
-     * @return in the order of their ids; none from a server before 0.3.
+     * @return the extent managers, ordered by id; empty from a server before version 0.3.
      */
     public List<ObstacleRow> obstacles() {
         return ems(row -> row.silentMs() == EmsReplyDecoder.RowsDecoder.silentMsNullValue()
@@ -501,9 +473,10 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * What extent managers hold, and how much of it on chunks that are lost or being removed.
+     * Returns how much data each extent manager has, and how many of its segments are on chunks that are lost or being
+     * removed.
      *
-     * @return one entry an extent manager, in the order of their ids; none from a server before 0.3.
+     * @return one entry for each extent manager, ordered by id; empty from a server before version 0.3.
      */
     public List<HoldingRow> holdings() {
         return ems(row -> row.segmentsOnLost() == EmsReplyDecoder.RowsDecoder.segmentsOnLostNullValue()
@@ -517,11 +490,7 @@ public sealed class BlockingQueries permits BlockingOperator {
                         row.reservedOnLeaving()));
     }
 
-    /**
-     * What the server steers repositions by.
-     *
-     * @return as of now.
-     */
+    /** {@return the current cluster-wide state of segment copies, network health and capabilities} */
     public SteeringStatus steering() {
         final StatusReplyDecoder s = askStatus();
         return s.repositions() == StatusReplyDecoder.repositionsNullValue()
@@ -537,11 +506,7 @@ public sealed class BlockingQueries permits BlockingOperator {
                         s.heldEmCapabilities());
     }
 
-    /**
-     * Slots that repositions hold.
-     *
-     * @return by chunk id.
-     */
+    /** {@return the number of slots held by running copies, by chunk id} */
     public Map<Integer, Integer> slots() {
         final Map<Integer, Integer> byChunk = new TreeMap<>();
         readChunks(row -> {
@@ -553,11 +518,7 @@ public sealed class BlockingQueries permits BlockingOperator {
         return byChunk;
     }
 
-    /**
-     * What extent managers can do.
-     *
-     * @return bits by id.
-     */
+    /** {@return the capability bit mask of each extent manager, by its id} */
     public Map<Integer, Long> emCapabilities() {
         final Map<Integer, Long> byEm = new TreeMap<>();
         ems(row -> {
@@ -570,10 +531,10 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Nodes that the node of a chunk probes.
+     * Lists the peers that a chunk's node should probe to monitor the network.
      *
-     * @param chunk id.
-     * @return those that answer.
+     * @param chunk the chunk id.
+     * @return one entry for each peer node.
      */
     public List<PeerRow> peers(final int chunk) {
         return read(
@@ -582,28 +543,22 @@ public sealed class BlockingQueries permits BlockingOperator {
                 ReplyRows::peer);
     }
 
-    /**
-     * Balance and drains.
-     *
-     * @return the questions about them, over the same channel.
-     */
+    /** {@return the queries about balancing and drains, which use the same channel} */
     public MoveQueries moves() {
         return new MoveQueries(this);
     }
 
-    /**
-     * What the data survives, and whether nodes may stop.
-     *
-     * @return the questions about that, over the same channel.
-     */
+    /** {@return the queries about fault tolerance and whether nodes may be stopped, which use the same channel} */
     public SafetyQueries safety() {
         return new SafetyQueries(this);
     }
 
     /**
-     * Disks that are gone; registrations, reports and secrets that are refused; a server that lacks secrets.
+     * Lists faults that need an operator's attention, such as missing disks; refused registrations, reports or secrets;
+     * and a server without secrets.
      *
-     * @return the newest 128 at most, and those of the host that answers; none from a server before version 0.3.
+     * @return at most the 128 newest faults, followed by those of the responding server itself; empty from a server
+     *     before version 0.3.
      */
     public List<TroubleRow> troubles() {
         final DirectBuffer reply = send(begin(new TroublesQueryEncoder()));
@@ -613,9 +568,10 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * Lag, free disk space, flush latency and certificate of the cluster's members.
+     * Returns the lag, free disk space, flush latency and certificate status of the cluster's members.
      *
-     * @return one entry for each member that has reported in the last 3 s; none from a standalone server, or a leader before version 0.5.
+     * @return one entry for each member that has reported in the last 3 s; empty from a standalone server, or from a
+     *     leader before version 0.5.
      */
     public List<MemberStatus> memberStatus() {
         final DirectBuffer reply = send(begin(new MemberStatusQueryEncoder()));
@@ -625,10 +581,10 @@ public sealed class BlockingQueries permits BlockingOperator {
     }
 
     /**
-     * What chunks tell of their disks and links, and their health scores.
+     * Returns the disk and network link measurements that chunks report, and their health scores.
      *
-     * @param onlyAiling whether those that are well are left out.
-     * @return one entry a chunk that tells anything; none where the server is of a version that does not know.
+     * @param onlyAiling true to list only degraded or failing chunks.
+     * @return one entry for each chunk that reports any; empty if the server is too old for this query.
      */
     public List<DiskRow> disks(final boolean onlyAiling) {
         return listing(DiskRow::of, after -> {
@@ -643,7 +599,7 @@ public sealed class BlockingQueries permits BlockingOperator {
         });
     }
 
-    /** Rows of a listing, and the id behind which more follow; 0: none do. */
+    /** One page of a listing. {@code next} is the id after which the next page starts, or 0 on the last page. */
     record Page<R>(long next, Iterable<R> rows) {}
 
     static <R, T> List<T> listing(final Function<R, @Nullable T> reader, final IntFunction<Page<R>> pageAfter) {

@@ -3,31 +3,31 @@ package io.stowage.client.blocking;
 import java.util.UUID;
 
 /**
- * Health and sums of the cluster.
+ * The health and totals of a cluster.
  *
- * @param clusterId            UUID.
- * @param position             log position, bytes.
- * @param timeMs               time of the newest log entry.
- * @param commands             applied since the log began.
- * @param topologyVersion      version.
- * @param nodeMapVersion       version.
- * @param topologyStable       unchanged for the configured time.
- * @param capacityBytes        valid capacity of the CAPACITY tier.
- * @param capacityAllocated    bytes allocated there.
- * @param performanceBytes     valid capacity of the PERFORMANCE tier.
- * @param performanceAllocated bytes allocated there.
- * @param nodes                count.
- * @param chunks               count.
- * @param healthy              of these HEALTHY or WARNING.
- * @param eligible             of these ready for new segments.
- * @param disconnected         DISCONNECTED chunks.
- * @param lost                 LOST chunks.
- * @param isolated             isolated chunks.
- * @param removing             REMOVING chunks.
- * @param ems                  extent managers.
- * @param pools                pools.
- * @param zones                zones.
- * @param racks                racks.
+ * @param clusterId the cluster's UUID.
+ * @param position the log position, in bytes.
+ * @param timeMs the time of the newest log entry.
+ * @param commands the number of commands applied since the log began.
+ * @param topologyVersion the version of the topology.
+ * @param nodeMapVersion the version of the set of nodes.
+ * @param topologyStable whether the topology has been unchanged for {@code TOPOLOGY_STABLE_MS}.
+ * @param capacityBytes the size of the CAPACITY tier, excluding failed space.
+ * @param capacityAllocated the bytes allocated in that tier.
+ * @param performanceBytes the size of the PERFORMANCE tier, excluding failed space.
+ * @param performanceAllocated the bytes allocated in that tier.
+ * @param nodes the number of nodes.
+ * @param chunks the number of chunks.
+ * @param healthy the number of HEALTHY or WARNING chunks.
+ * @param eligible the number of chunks that can receive new segments.
+ * @param disconnected the number of DISCONNECTED chunks.
+ * @param lost the number of LOST chunks.
+ * @param isolated the number of isolated chunks.
+ * @param removing the number of chunks being drained.
+ * @param ems the number of extent managers.
+ * @param pools the number of pools.
+ * @param zones the number of zones.
+ * @param racks the number of racks.
  */
 public record ClusterStatus(
         UUID clusterId,

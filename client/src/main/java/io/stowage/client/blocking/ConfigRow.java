@@ -3,12 +3,12 @@ package io.stowage.client.blocking;
 import io.stowage.codecs.ConfigKey;
 
 /**
- * A key of the cluster's configuration.
+ * A cluster-wide setting and its current value.
  *
- * @param key     key.
- * @param value   in force, in the unit of the key.
- * @param minimum smallest value allowed.
- * @param maximum largest value allowed.
- * @param changed whether it differs from the default.
+ * @param key the setting.
+ * @param value the current value, in the setting's unit.
+ * @param minimum the smallest value allowed.
+ * @param maximum the largest value allowed.
+ * @param changed whether the value differs from the default.
  */
 public record ConfigRow(ConfigKey key, long value, long minimum, long maximum, boolean changed) {}

@@ -1,9 +1,9 @@
 package io.stowage.client.blocking;
 
 /**
- * What came of a command that makes something.
+ * The result of a command that creates a node, chunk or pool.
  *
- * @param outcome how it ended.
- * @param id      of the node, chunk or pool; 0 where refused.
+ * @param outcome the outcome of the command.
+ * @param id the id of the node, chunk or pool; 0 if the command was refused.
  */
 public record Created(Outcome outcome, int id) {}

@@ -4,22 +4,24 @@ import io.stowage.codecs.Ailment;
 import io.stowage.codecs.DisksReplyDecoder;
 
 /**
- * What a chunk tells of its disk and link, and its health score. Figures that were not told are 0.
+ * The disk and network link measurements of a chunk, and its health score. Values that the chunk did not report are 0,
+ * unless stated otherwise.
  *
- * @param chunk              id.
- * @param name               of the disk, as in {@code nvme3n1}; may be empty.
- * @param score              in force, 0 to 100: the share of its capacity by which it is weighed. At 0 its data is moved away.
- * @param deservedScore      what it would have if {@code DISK_HEALTH_SHARE_PPM} allowed.
- * @param ailment            why that is below 100.
- * @param latencyMicros      of a small read; it follows only changes of more than a third.
- * @param peersLatencyMicros of its like; 0: they are too few.
- * @param warnings           bits of NVMe's critical warning.
- * @param sparePercent       that is left; 100 where it was not told.
- * @param wearPercent        of its rated endurance.
- * @param mediaErrors        in its life.
- * @param kelvin             its temperature.
- * @param linkMegabits       a second, of its node's link.
- * @param linkBestMegabits   a second, the most that this has had.
+ * @param chunk the chunk id.
+ * @param name the device name, such as {@code nvme3n1}; may be empty.
+ * @param score the effective health score, from 0 to 100: the percentage of its capacity by which the chunk is
+ *     weighted. At 0, its data is moved away.
+ * @param deservedScore the score that it would have without the limit of {@code DISK_HEALTH_SHARE_PPM}.
+ * @param ailment why {@code deservedScore} is below 100.
+ * @param latencyMicros the latency of a small read; updated only when it changes by more than a third.
+ * @param peersLatencyMicros the mean latency of comparable disks; 0 if there are too few.
+ * @param warnings the NVMe critical warning bits.
+ * @param sparePercent the remaining spare capacity; 100 if not reported.
+ * @param wearPercent the used share of the disk's rated endurance.
+ * @param mediaErrors the number of media errors in the disk's lifetime.
+ * @param kelvin the disk's temperature.
+ * @param linkMegabits the current speed of the node's network link, in Mb/s.
+ * @param linkBestMegabits the highest speed that this link has had, in Mb/s.
  */
 public record DiskRow(
         int chunk,

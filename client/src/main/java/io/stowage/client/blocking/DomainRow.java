@@ -3,12 +3,12 @@ package io.stowage.client.blocking;
 import io.stowage.codecs.DomainLevel;
 
 /**
- * A zone, rack or brick.
+ * A failure domain: a zone, rack or brick.
  *
- * @param domain id.
- * @param parent id of the domain above; 0: the cluster.
- * @param level  zone, rack or brick.
- * @param name   name.
- * @param nodes  how many are below.
+ * @param domain the domain id.
+ * @param parent the id of the enclosing domain; 0 at the top level.
+ * @param level whether it is a zone, rack or brick.
+ * @param name its name.
+ * @param nodes the number of nodes that it contains.
  */
 public record DomainRow(int domain, int parent, DomainLevel level, String name, int nodes) {}

@@ -5,11 +5,13 @@ import io.stowage.codecs.Tier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An upper bound on the fill of the fullest chunk after a drain. {@link DrainRow#fullestAfterPpm} is only the fill if the data spreads evenly.
+ * An upper bound on how full the fullest chunk will be after a drain. In contrast, {@link DrainRow#fullestAfterPpm}
+ * assumes that the data spreads evenly.
  *
- * @param pool             id.
- * @param tier             of the pool.
- * @param fullestAtMostPpm parts per million. It covers the drain, rebuilds and balance, but not new data, spread repair or locality moves.
+ * @param pool the pool id.
+ * @param tier the tier within the pool.
+ * @param fullestAtMostPpm the bound, in parts per million. It allows for the drain, rebuilds and balancing, but not for
+ *     new data, spread repair or locality moves.
  */
 public record DrainFillRow(int pool, Tier tier, long fullestAtMostPpm) {
     static @Nullable DrainFillRow of(final DrainReplyDecoder.RowsDecoder row) {

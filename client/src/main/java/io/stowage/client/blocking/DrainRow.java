@@ -5,32 +5,36 @@ import io.stowage.codecs.DrainReplyDecoder;
 import io.stowage.codecs.Tier;
 
 /**
- * What it takes to empty a set of chunks, in one tier of one pool.
+ * The feasibility and progress of draining a set of chunks, for one tier of one pool.
  *
- * @param leftBytes       nominal bytes that extent managers have reported on the set.
- * @param startBytes      the same when its removal began; of a chunk that is not REMOVING, what it has now.
- * @param storedBytes     what is left, with thin data as stored.
- * @param segments        segments that are left.
- * @param missingBytes    room that the chunks which stay lack, up to the limit of protecting data and one segment of an extent a node.
- * @param roomAfterBytes  room for protecting data that they have afterwards.
- * @param busiestBytes    what the busiest chunk has yet to read and write, bytes.
- * @param runningMs       for how long it has run, milliseconds; 0: it has not begun.
- * @param idleMs          for how long nothing has moved, milliseconds.
- * @param soonestMs       it ends no sooner than in so many milliseconds, if nothing else happens.
- * @param latestMs        and no later; 0: nothing is left, or no copy has been timed yet.
- * @param pool            pool id.
- * @param places          nodes that take segments afterwards; chunks, with MIN_SPREAD = CHUNK.
- * @param racks           racks that take segments afterwards.
- * @param zones           zones that do.
- * @param losableChunks   afterwards: chunks that may be lost one after the other, the largest first.
- * @param losableNodes    the same of nodes.
- * @param losableRacks    the same of racks.
- * @param losableZones    the same of zones.
- * @param fullestAfterPpm highest target of a chunk that stays, parts per million.
- * @param widest          segments of the widest extent; 0: none is known.
- * @param tier            tier.
- * @param feasible        nothing is missing, and there are as many places as the widest extent has segments.
- * @param lessSpread      extents will stand in fewer zones or racks than now: too few remain, or they lack the free space.
+ * @param leftBytes the nominal size of the segments that extent managers still report on the set.
+ * @param startBytes the nominal size when the drain began; a chunk that is not REMOVING counts with its current data.
+ * @param storedBytes the remaining data, with thin data counted as stored.
+ * @param segments the number of remaining segments.
+ * @param missingBytes the free space that the remaining chunks lack, when filled up to the limit for rebuilds
+ *     ({@code HEADROOM_PROTECT_PPM}) with at most one segment of an extent on each node.
+ * @param roomAfterBytes the free space below that limit on the remaining chunks after the drain.
+ * @param busiestBytes the data that the busiest chunk must still read and write.
+ * @param runningMs how long the drain has been running; 0 if it has not started.
+ * @param idleMs the time since data last moved.
+ * @param soonestMs the lower estimate of the remaining time, if nothing else changes.
+ * @param latestMs the upper estimate of the remaining time; 0 if nothing is left or no copy has been timed yet.
+ * @param pool the pool id.
+ * @param places the number of nodes that accept segments after the drain; of chunks if {@code MIN_SPREAD = CHUNK}.
+ * @param racks the number of racks that accept segments after the drain.
+ * @param zones the number of zones that accept segments after the drain.
+ * @param losableChunks how many chunks could fail one after another after the drain, largest first, with enough space
+ *     left to rebuild their data.
+ * @param losableNodes the same for nodes.
+ * @param losableRacks the same for racks.
+ * @param losableZones the same for zones.
+ * @param fullestAfterPpm the highest target usage of a remaining chunk, in parts per million.
+ * @param widest the number of segments in the widest extent; 0 if unknown.
+ * @param tier the tier.
+ * @param feasible whether the drain can finish. Below feature level 4, this only means that no space is missing and
+ *     that {@code places} is at least {@code widest}.
+ * @param lessSpread whether extents will span fewer zones or racks than now, because too few remain or they lack free
+ *     space.
  */
 public record DrainRow(
         long leftBytes,

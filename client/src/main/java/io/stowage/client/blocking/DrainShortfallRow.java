@@ -6,13 +6,17 @@ import io.stowage.codecs.Feasibility;
 import io.stowage.codecs.Tier;
 
 /**
- * The free space that a drain lacks to keep the spread in one tier of a pool, and how certain its end is.
+ * The additional free space that a drain would need to preserve spread in one tier of a pool, and whether the drain can
+ * finish.
  *
- * @param missingBytes in the zones or racks of the drained chunks, estimated; 0: none, too few of these remain, the drain is not feasible, or the feature level is below 4.
- * @param pool         id.
- * @param tier         of the pool.
- * @param feasibility  {@link DrainRow#feasible} is false for both {@code NO} and {@code NOT_KNOWN}.
- * @param fitsBySums   by the sums nothing is missing, rebuilds included, though the last segments may find no place; false from a server before 0.4.
+ * @param missingBytes the estimated shortfall in the zones or racks of the drained chunks; 0 if there is none, too few
+ *     zones or racks remain, the drain is not feasible, or the feature level is below 4.
+ * @param pool the pool id.
+ * @param tier the tier.
+ * @param feasibility whether the drain can finish; {@link DrainRow#feasible} is false for both {@code NO} and
+ *     {@code NOT_KNOWN}.
+ * @param fitsBySums whether the total free space suffices, including that for rebuilds, although the last segments may
+ *     still find no valid destination; false from a server before version 0.4.
  */
 public record DrainShortfallRow(long missingBytes, int pool, Tier tier, Feasibility feasibility, boolean fitsBySums) {
     static DrainShortfallRow of(final DrainReplyDecoder.RowsDecoder row) {

@@ -1,10 +1,10 @@
 package io.stowage.client.blocking;
 
 /**
- * What came of making an extent manager known.
+ * The result of connecting an extent manager.
  *
- * @param outcome     how it ended.
- * @param lastVersion space version of its last report; 0: none.
- * @param extentBytes size of an extent, bytes.
+ * @param outcome the outcome of the command.
+ * @param lastVersion the space version of the extent manager's last report; 0 if there was none.
+ * @param extentBytes the cluster's extent size.
  */
 public record EmConnection(Outcome outcome, long lastVersion, long extentBytes) {}

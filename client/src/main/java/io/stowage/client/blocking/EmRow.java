@@ -1,16 +1,16 @@
 package io.stowage.client.blocking;
 
 /**
- * An extent manager.
+ * The server's record of an extent manager.
  *
- * @param em            id.
- * @param incarnation   known one.
- * @param lastVersion   space version of its last report.
- * @param lastSeenMs    time of its last command, milliseconds of the log's clock.
- * @param pendingBytes  reserved and not yet reported.
- * @param reportedBytes nominal, of its last report.
- * @param rows          of its last report.
- * @param versions      space versions with open reservations.
+ * @param em the extent manager's id.
+ * @param incarnation its latest known incarnation.
+ * @param lastVersion the space version of its last report.
+ * @param lastSeenMs the time of its last command, in milliseconds of the log's clock.
+ * @param pendingBytes the space that it has reserved but not reported yet.
+ * @param reportedBytes the nominal size of the segments in its last report.
+ * @param rows the number of rows in its last report.
+ * @param versions the number of space versions with outstanding reservations.
  */
 public record EmRow(
         int em,

@@ -1,16 +1,16 @@
 package io.stowage.client.blocking;
 
 /**
- * How many chunks were left after each filter of a placement.
+ * The number of candidate chunks left after each successive placement filter, which shows why a request was refused.
  *
- * @param registered  known.
- * @param inPool      of these in the pool.
- * @param inUse       of these IN_USE.
- * @param healthy     of these HEALTHY.
- * @param notIsolated of these not isolated.
- * @param tier        of these offering the tier.
- * @param space       of these with the space.
- * @param spread      of these neither excluded nor sharing a node with a segment placed already.
+ * @param registered all registered chunks.
+ * @param inPool those in the requested pool.
+ * @param inUse those that are also IN_USE.
+ * @param healthy those that are also HEALTHY.
+ * @param notIsolated those that are also not isolated.
+ * @param tier those that also offer the requested tier.
+ * @param space those that also have enough free space.
+ * @param spread those that are also neither excluded nor on the same node as an already placed segment of the extent.
  */
 public record Funnel(
         long registered, long inPool, long inUse, long healthy, long notIsolated, long tier, long space, long spread) {}

@@ -4,28 +4,31 @@ import io.stowage.codecs.FailureDomain;
 import io.stowage.codecs.Tier;
 
 /**
- * What one tier of a pool could lose and still rebuild.
+ * The rebuild headroom of one tier of a pool: how many failure domains it could lose and still have the space to
+ * rebuild their data.
  *
- * @param capacityBytes  valid capacity.
- * @param allocatedBytes allocated.
- * @param roomBytes      that the chunks could still take of protecting data.
- * @param keptBytes      of the room, for a rebuild of the largest domain; 0: nothing is kept.
- * @param newBytes       that new data may still take.
- * @param pool           id.
- * @param chunks         that take segments.
- * @param nodes          with such a chunk.
- * @param bricks         with such a chunk, a node without one counted as one.
- * @param racks          with such a chunk.
- * @param zones          with such a chunk.
- * @param losableChunks  that may be lost, one after the other.
- * @param losableNodes   in the same way.
- * @param losableBricks  in the same way.
- * @param losableRacks   in the same way.
- * @param losableZones   in the same way.
- * @param tier           of the pool.
- * @param kept           domain that is kept for; NONE: nothing is kept.
- * @param configured     domain that the cluster is to keep for.
- * @param name           of the pool.
+ * @param capacityBytes the capacity, excluding failed space.
+ * @param allocatedBytes the allocated space.
+ * @param roomBytes the free space available to rebuilds and temporary replicas.
+ * @param keptBytes the part of that free space that is set aside for rebuilding the largest failure domain; 0 if none
+ *     is.
+ * @param newBytes the free space available to new data.
+ * @param pool the pool id.
+ * @param chunks the number of chunks that accept segments.
+ * @param nodes the number of nodes with such a chunk.
+ * @param bricks the number of bricks with such a chunk; a node without a brick counts as one.
+ * @param racks the number of racks with such a chunk.
+ * @param zones the number of zones with such a chunk.
+ * @param losableChunks how many chunks could fail one after another, largest first, with enough space left to rebuild
+ *     their data.
+ * @param losableNodes the same for nodes.
+ * @param losableBricks the same for bricks.
+ * @param losableRacks the same for racks.
+ * @param losableZones the same for zones.
+ * @param tier the tier.
+ * @param kept the kind of failure domain for which space is actually set aside, or {@code NONE}.
+ * @param configured the kind of failure domain that {@code REBUILD_HEADROOM} specifies.
+ * @param name the pool name.
  */
 public record HeadroomRow(
         long capacityBytes,

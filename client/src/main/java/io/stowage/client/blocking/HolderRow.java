@@ -1,11 +1,11 @@
 package io.stowage.client.blocking;
 
 /**
- * What an extent manager has on one chunk.
+ * The segments and reservations of one extent manager on one chunk.
  *
- * @param em            id.
- * @param segments      that it has reported there.
- * @param reservedBytes reserved there and not yet reported.
- * @param narrowest     segments of the narrowest extent that it may have there; 0: not known.
+ * @param em the extent manager's id.
+ * @param segments the number of segments that it has reported on the chunk.
+ * @param reservedBytes the space that it has reserved on the chunk but not reported yet.
+ * @param narrowest the smallest number of segments that any of its extents on the chunk may have; 0 if unknown.
  */
 public record HolderRow(int em, long segments, long reservedBytes, int narrowest) {}

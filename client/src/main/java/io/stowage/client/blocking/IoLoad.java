@@ -22,7 +22,7 @@ public record IoLoad(
         long writeBytesPerSecond,
         int chunks,
         int unknownChunks) {
-    /** The load of no chunks. */
+    /** The load of an empty set of chunks: all zeros. */
     public static final IoLoad NONE = new IoLoad(0, 0, 0, 0, 0, 0);
 
     private static final IoLoad UNKNOWN = new IoLoad(0, 0, 0, 0, 1, 1);

@@ -4,16 +4,17 @@ import io.stowage.codecs.FailureDomain;
 import io.stowage.codecs.Tier;
 
 /**
- * What would become of the data if the domain of one tier of a pool were lost whose loss is the worst.
+ * An estimate of how much data could be rebuilt after the worst loss of one failure domain, for one tier of a pool.
  *
- * @param heldBytes    that the domain holds.
- * @param rebuiltBytes of this could be rebuilt elsewhere, about.
- * @param missingBytes room on other nodes that would have all of it rebuilt, about; 0: all can be.
- * @param chunk        id of a chunk in that domain; 0: no chunk holds anything.
- * @param widest       segments of the widest extent; 0: none is known.
- * @param domain       what would be lost: as configured, and a chunk where that is nothing.
- * @param pool         id.
- * @param tier         of the pool.
+ * @param heldBytes the data in that domain.
+ * @param rebuiltBytes approximately how much of it could be rebuilt elsewhere.
+ * @param missingBytes approximately how much more free space other nodes would need to rebuild all of it; 0 if they
+ *     have enough.
+ * @param chunk the id of a chunk in that domain; 0 if no chunk holds data.
+ * @param widest the number of segments in the widest extent; 0 if unknown.
+ * @param domain the kind of failure domain: that of {@code REBUILD_HEADROOM}, or a chunk if that is {@code NONE}.
+ * @param pool the pool id.
+ * @param tier the tier.
  */
 public record LossRow(
         long heldBytes,

@@ -3,13 +3,14 @@ package io.stowage.client.blocking;
 import java.util.List;
 
 /**
- * Where the members of a cluster shall run.
+ * The hosts on which the members of a cluster should run.
  *
- * @param generation of the list; 0: none was set, and each member is where its name leads.
- * @param rows       one a member, in the order of their ids.
+ * @param generation the version of the list; 0 if no list has been set, so that each member's configured name resolves
+ *     normally.
+ * @param rows one row for each member, ordered by id.
  */
 public record MemberList(long generation, List<MemberRow> rows) {
-    /** Keeps what is given. */
+    /** Creates a member list with an immutable copy of the rows. */
     public MemberList {
         rows = List.copyOf(rows);
     }

@@ -1,10 +1,10 @@
 package io.stowage.client.blocking;
 
 /**
- * Where a member of a cluster shall run.
+ * The host on which one cluster member should run.
  *
- * @param member   id.
- * @param host     where its name leads; empty: to where the name itself leads.
- * @param endpoint name and port by which the cluster's configuration has it.
+ * @param member the member id.
+ * @param host the host to which the member's configured name should resolve; empty to resolve the name normally.
+ * @param endpoint the member's name and port in the cluster's configuration.
  */
 public record MemberRow(int member, String host, String endpoint) {}

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Questions about balance and drains, as {@link BlockingQueries#moves} offers them. They need level 3 of the rules, and throw below it. */
+/**
+ * Queries about balancing and drains, obtained from {@link BlockingQueries#moves}. Except for {@link #movers}, they
+ * need feature level 3 and throw below it.
+ */
 public final class MoveQueries {
     private final BlockingQueries queries;
 
@@ -25,9 +28,9 @@ public final class MoveQueries {
     }
 
     /**
-     * What balance would move, and why it runs or not.
+     * Returns how much data balancing would move, and whether it is running or why not.
      *
-     * @return as of now, not of the last plan.
+     * @return the status, computed from the current state rather than from the last plan.
      */
     public BalanceStatus balance() {
         final RebalanceReplyDecoder reply = new RebalanceReplyDecoder();
@@ -38,11 +41,11 @@ public final class MoveQueries {
     }
 
     /**
-     * What each chunk holds and should hold.
+     * Returns the current and target amount of data of each chunk in one tier of a pool.
      *
-     * @param pool id.
-     * @param tier of the pool.
-     * @return in the order of the topology.
+     * @param pool the pool id.
+     * @param tier the tier.
+     * @return one row for each chunk, in topology order.
      */
     public List<TargetRow> targets(final int pool, final Tier tier) {
         return listing(TargetRow::of, after -> {
@@ -57,20 +60,22 @@ public final class MoveQueries {
     }
 
     /**
-     * Whether a set of chunks can be emptied, and how far that is. Those that are REMOVING leave in any case.
+     * Returns whether a set of chunks can be drained, and the progress so far. Chunks that are already REMOVING are
+     * assumed to leave in any case.
      *
-     * @param chunks ids; none: those that are REMOVING.
-     * @return one for each pool and tier of the set.
+     * @param chunks the chunk ids; empty for the chunks that are REMOVING.
+     * @return one row for each pool and tier of the set.
      */
     public List<DrainRow> drain(final Collection<Integer> chunks) {
         return drain(chunks, DrainRow::of);
     }
 
     /**
-     * How much free space a drain lacks where {@link DrainRow#lessSpread} is set.
+     * Returns how much more free space a drain would need to preserve spread. Useful if {@link DrainRow#lessSpread} is
+     * set.
      *
-     * @param chunks as for {@link #drain}.
-     * @return one for each pool and tier of the set.
+     * @param chunks the chunk ids; empty for the chunks that are REMOVING.
+     * @return one row for each pool and tier of the set.
      */
     public List<DrainShortfallRow> drainShortfall(final Collection<Integer> chunks) {
         return drain(chunks, DrainShortfallRow::of);
@@ -99,9 +104,9 @@ public final class MoveQueries {
     }
 
     /**
-     * Who moves, and who is refused.
+     * Returns whether each extent manager takes part in balancing, and its last refused drain move.
      *
-     * @return all extent managers; none where the server is of a version that does not tell.
+     * @return one row for each extent manager; empty if the server is too old to report this.
      */
     public List<MoverRow> movers() {
         return queries.ems(row -> row.takesMoves() == BooleanType.NULL_VAL ? null : MoverRow.of(row));

@@ -6,17 +6,17 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 
 /**
- * An extent manager's part in balance and drains.
+ * An extent manager's participation in balancing and drains.
  *
- * @param reportedBytes      nominal bytes of its last report.
- * @param em                 extent manager id.
- * @param segmentsOnRemoving segments that it has reported on chunks that are REMOVING and not LOST.
- * @param silentMs           how long it is silent, milliseconds; 0: not beyond EM_SESSION_TIMEOUT_MS.
- * @param takesMoves         it takes part in balance.
- * @param refusedMs          how long ago a move off a REMOVING chunk was last refused, milliseconds; -1: never.
- * @param refusedChunk       the chunk of that segment.
- * @param refusedResult      the refusal.
- * @param refusedReason      its reason.
+ * @param reportedBytes the nominal size of the segments in its last report.
+ * @param em the extent manager's id.
+ * @param segmentsOnRemoving the number of its reported segments on chunks that are REMOVING and not LOST.
+ * @param silentMs how long it has been unresponsive; 0 unless that exceeds {@code EM_SESSION_TIMEOUT_MS}.
+ * @param takesMoves whether it carries out moves for balancing.
+ * @param refusedMs the time since one of its moves off a REMOVING chunk was last refused; -1 if none was.
+ * @param refusedChunk the id of the chunk that this move should have left.
+ * @param refusedResult the result code of that refusal.
+ * @param refusedReason the reason for that refusal.
  */
 public record MoverRow(
         long reportedBytes,

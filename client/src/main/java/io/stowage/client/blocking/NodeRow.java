@@ -1,17 +1,17 @@
 package io.stowage.client.blocking;
 
 /**
- * A node.
+ * A storage node and its position in the topology.
  *
- * @param node               id.
- * @param name               host name.
- * @param dataIp             data IP.
- * @param zone               zone.
- * @param rack               rack.
- * @param brick              chassis; empty: none.
- * @param chunks             how many are on it.
- * @param maintenance        whether it is in maintenance.
- * @param maintenanceUntilMs end of it, milliseconds of the log's clock; 0: until told.
+ * @param node the node id.
+ * @param name its host name.
+ * @param dataIp its IP address on the data network.
+ * @param zone the name of its zone.
+ * @param rack the name of its rack.
+ * @param brick the name of its chassis; empty if it has none.
+ * @param chunks the number of chunks on the node.
+ * @param maintenance whether it is in maintenance.
+ * @param maintenanceUntilMs the end of the maintenance, in milliseconds of the log's clock; 0 if it has no end time.
  */
 public record NodeRow(
         int node,

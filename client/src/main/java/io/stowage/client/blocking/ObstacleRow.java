@@ -1,11 +1,13 @@
 package io.stowage.client.blocking;
 
 /**
- * What keeps an extent manager from rebuilding, and no waiting for slots or space will mend.
+ * An extent manager whose rebuilds are blocked by data loss or because it is unresponsive, rather than by a lack of
+ * slots or space.
  *
- * @param em            id.
- * @param unrecoverable segments of which too few sources are left, as it said with its last heartbeat.
- * @param silentMs      how long it is silent; 0: not beyond its session time.
- * @param slotsBackInMs time until its slots come back; 0: it is not silent, or holds none; -1: not by themselves.
+ * @param em the extent manager's id.
+ * @param unrecoverable the number of segments with too few sources left to rebuild them, as of its last heartbeat.
+ * @param silentMs how long it has been unresponsive; 0 unless that exceeds {@code EM_SESSION_TIMEOUT_MS}.
+ * @param slotsBackInMs the time until the server reclaims its slots; 0 if it is responsive or holds none; -1 if they
+ *     are not reclaimed automatically.
  */
 public record ObstacleRow(int em, long unrecoverable, long silentMs, long slotsBackInMs) {}

@@ -6,38 +6,30 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 
 /**
- * How a command ended.
+ * The result of a command.
  *
- * @param result   result.
- * @param reason   what stands behind it.
- * @param expected figure of the reason.
- * @param found    figure of the reason.
- * @param position log position after the command, bytes.
+ * @param result the result code.
+ * @param reason the detailed reason for the result.
+ * @param expected the limit or value that the server expected; its meaning depends on the reason.
+ * @param found the value that the server found; its meaning depends on the reason.
+ * @param position the log position after the command, in bytes.
  */
 public record Outcome(ResultCode result, Reason reason, long expected, long found, long position) {
-    /**
-     * Whether it was done.
-     *
-     * @return true for OK.
-     */
+    /** {@return whether the result is {@code OK}} */
     public boolean isOk() {
         return result == ResultCode.OK;
     }
 
-    /**
-     * The outcome for people.
-     *
-     * @return one line: what is wrong and what to do.
-     */
+    /** {@return a one-line message with the result code and, for a refusal, its cause and remedy} */
     public String text() {
         return result + ": " + ResultText.of(result, reason, expected, found);
     }
 
     /**
-     * Insists on success.
+     * Throws unless the command succeeded.
      *
-     * @return this.
-     * @throws StowageException with {@link #text()} unless it was done.
+     * @return this outcome.
+     * @throws StowageException if the result is not {@code OK}; its message is {@link #text()}.
      */
     public Outcome orThrow() {
         if (!isOk()) {

@@ -7,17 +7,18 @@ import io.stowage.codecs.PoolsReplyDecoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tiers of a pool and their modes. Sizes leave out chunks that are LOST or being removed. Below feature level 4 the modes are those of the cluster.
+ * The usage of a pool's tiers, and its data movement modes. Sizes exclude chunks that are LOST or being removed. Below
+ * feature level 4, the modes are cluster-wide.
  *
- * @param pool                      id.
- * @param capacityBytes             size of its CAPACITY tier.
- * @param capacityAllocatedBytes    allocated there, reservations included.
- * @param performanceBytes          size of its PERFORMANCE tier.
- * @param performanceAllocatedBytes allocated there, reservations included.
- * @param pinnedBytes               of that, PRIORITIZED data.
- * @param migrate                   the order of moves in its CAPACITY tier.
- * @param drain                     how hard its PERFORMANCE tier sinks.
- * @param elevate                   whether elevating is allowed.
+ * @param pool the pool id.
+ * @param capacityBytes the size of its CAPACITY tier.
+ * @param capacityAllocatedBytes the space allocated in that tier, including reservations.
+ * @param performanceBytes the size of its PERFORMANCE tier.
+ * @param performanceAllocatedBytes the space allocated in that tier, including reservations.
+ * @param pinnedBytes the PRIORITIZED part of {@code performanceAllocatedBytes}.
+ * @param migrate which kinds of moves have priority in its CAPACITY tier.
+ * @param drain how aggressively data sinks from the PERFORMANCE tier to the CAPACITY tier.
+ * @param elevate whether data may move up to the PERFORMANCE tier.
  */
 public record PoolTiersRow(
         int pool,

@@ -1,10 +1,10 @@
 package io.stowage.client.blocking;
 
 /**
- * The placements that an extent manager holds in stock for future extents.
+ * The placements that an extent manager has reserved in advance for future extents.
  *
- * @param em       id.
- * @param segments of all these placements.
- * @param bytes    their nominal size.
+ * @param em the extent manager's id.
+ * @param segments the total number of segments in these placements.
+ * @param bytes their total nominal size.
  */
 public record PrefetchRow(int em, long segments, long bytes) {}

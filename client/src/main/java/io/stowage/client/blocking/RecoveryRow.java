@@ -1,18 +1,18 @@
 package io.stowage.client.blocking;
 
 /**
- * What an extent manager misses and runs, as it said with its last heartbeat.
+ * The recovery progress of one extent manager, as of its last heartbeat.
  *
- * @param em              id.
- * @param repositions     that it runs, as the server counts them.
- * @param missingAtRisk   segments that are missing of extents that may lose no other one.
- * @param missingOneLeft  the same of extents that may lose one more.
- * @param missingMoreLeft the same of extents that may lose several more.
- * @param waitingForSlot  segments that wait until a chunk runs fewer repositions.
- * @param waitingForSpace segments for which there is no space, no domain or no source.
- * @param slotsNeeded     that the missing segments take in all.
- * @param sinks           that it may be running.
- * @param elevates        that it may be running.
+ * @param em the extent manager's id.
+ * @param repositions the number of its running copies, by the server's count.
+ * @param missingAtRisk the number of missing segments whose extents have no redundancy left.
+ * @param missingOneLeft the number of missing segments whose extents can survive one more loss.
+ * @param missingMoreLeft the number of missing segments whose extents can survive several more losses.
+ * @param waitingForSlot the number of missing segments that are waiting for a copy slot.
+ * @param waitingForSpace the number of missing segments that lack free space, a suitable failure domain or a source.
+ * @param slotsNeeded the total number of slots needed to rebuild all missing segments.
+ * @param sinks the number of sinks that it may be running.
+ * @param elevates the number of elevates that it may be running.
  */
 public record RecoveryRow(
         int em,
@@ -25,11 +25,7 @@ public record RecoveryRow(
         long slotsNeeded,
         int sinks,
         int elevates) {
-    /**
-     * All that is missing.
-     *
-     * @return segments.
-     */
+    /** {@return the total number of missing segments} */
     public long missing() {
         return missingAtRisk + missingOneLeft + missingMoreLeft;
     }

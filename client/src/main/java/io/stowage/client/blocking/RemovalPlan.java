@@ -1,12 +1,12 @@
 package io.stowage.client.blocking;
 
 /**
- * What the removal of a chunk would take.
+ * An estimate of what draining a chunk would require.
  *
- * @param bytes         nominal, to be moved.
- * @param segments      to be moved.
- * @param pendingBytes  reserved there and not yet reported.
- * @param freeElsewhere free bytes on other chunks of the pool.
- * @param feasible      whether everything fits elsewhere.
+ * @param bytes the nominal size of the segments to move.
+ * @param segments the number of segments to move.
+ * @param pendingBytes the space reserved on the chunk but not reported yet.
+ * @param freeElsewhere the free bytes on the other chunks of the pool.
+ * @param feasible whether all the data fits on other chunks.
  */
 public record RemovalPlan(long bytes, long segments, long pendingBytes, long freeElsewhere, boolean feasible) {}

@@ -16,7 +16,7 @@ import io.stowage.codecs.TopologyReplyDecoder;
 import io.stowage.codecs.TroublesReplyDecoder;
 import io.stowage.codecs.wire.IpAddresses;
 
-/** Turns the rows of replies into records. Each method reads the fields in their order on the wire. */
+/** Converts the rows of query replies into records. */
 final class ReplyRows {
     private ReplyRows() {}
 

@@ -1,12 +1,12 @@
 package io.stowage.client.blocking;
 
 /**
- * Open reservations of an extent manager under one space version.
+ * The outstanding reservations of an extent manager under one space version.
  *
- * @param version  space version.
- * @param sinceMs  time of the first, milliseconds of the log's clock.
- * @param bytes    for allocation.
- * @param rxBytes  for reposition.
- * @param segments how many.
+ * @param version the space version.
+ * @param sinceMs the time of the first reservation, in milliseconds of the log's clock.
+ * @param bytes the space reserved for allocations.
+ * @param rxBytes the space reserved for the destinations of copies.
+ * @param segments the number of reserved segments.
  */
 public record ReservationRow(long version, long sinceMs, long bytes, long rxBytes, long segments) {}

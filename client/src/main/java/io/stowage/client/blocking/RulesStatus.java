@@ -3,17 +3,18 @@ package io.stowage.client.blocking;
 import java.util.List;
 
 /**
- * By which rules the cluster decides, and which ones its program knows.
+ * The cluster's feature level: the version of the decision rules and storage formats in use.
  *
- * @param level       in force; 1 where the server is of version 0.1, which knows no other.
- * @param newestLevel that the program which answered knows.
- * @param heldBy      who has not agreed to the newest level: places in the list of members, from 0, or {@link #ALONE}.
+ * @param level the active level; always 1 for a server of version 0.1.
+ * @param newestLevel the newest level that the responding server supports.
+ * @param heldBy the members that have not agreed to the newest level, as zero-based indexes into the member list, or
+ *     {@link #ALONE}.
  */
 public record RulesStatus(int level, int newestLevel, List<Integer> heldBy) {
-    /** A server that has no members. */
+    /** The entry in {@code heldBy} that represents a standalone server. */
     public static final int ALONE = -1;
 
-    /** Keeps a copy. */
+    /** Creates a status with an immutable copy of {@code heldBy}. */
     public RulesStatus {
         heldBy = List.copyOf(heldBy);
     }

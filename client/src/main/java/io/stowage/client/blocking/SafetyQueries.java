@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import org.agrona.DirectBuffer;
 
-/** What the data survives, and whether nodes may stop, as {@link BlockingQueries#safety} offers it. All of it needs feature level 4. */
+/**
+ * Queries about which failures the data survives and whether nodes may be stopped, obtained from
+ * {@link BlockingQueries#safety}. All of them need feature level 4.
+ */
 public final class SafetyQueries {
     private final BlockingQueries queries;
 
@@ -25,9 +28,9 @@ public final class SafetyQueries {
     }
 
     /**
-     * What the data survives.
+     * Returns how many chunk, node, brick, rack and zone failures the extents can survive.
      *
-     * @return one for each pool and tier that has capacity or data; none below feature level 4, where nothing is known.
+     * @return one row for each pool and tier that has capacity or data; empty below feature level 4.
      */
     public List<SpreadRow> spread() {
         return BlockingQueries.listing(SpreadRow::of, after -> {
@@ -42,9 +45,9 @@ public final class SafetyQueries {
     }
 
     /**
-     * Whose spread reports can be relied on.
+     * Returns whether each extent manager's spread report is current.
      *
-     * @return all extent managers; none from a server before version 0.4.
+     * @return one row for each extent manager; empty from a server before version 0.4.
      */
     public List<SpreadReporterRow> reporters() {
         return queries.ems(row -> row.spreadReport() == SpreadReportState.NULL_VAL
@@ -53,9 +56,9 @@ public final class SafetyQueries {
     }
 
     /**
-     * Who holds the stop lock.
+     * Returns the holder of the stop lock, which lets only one operator at a time take nodes down.
      *
-     * @return empty if it is free, and below feature level 4.
+     * @return the lock; empty if it is free, or below feature level 4.
      */
     public Optional<StopLock> stopLock() {
         final DirectBuffer frame = queries.send(queries.begin(new StopLockQueryEncoder()));
@@ -69,11 +72,12 @@ public final class SafetyQueries {
     }
 
     /**
-     * Asks the extent managers whether a set of nodes may stop, or reads their answer. This is a command, so it needs a {@link BlockingOperator}. It is
-     * idempotent: where the outcome is unknown, send it again.
+     * Starts a check of whether all data stays readable if a set of nodes stops, or polls the result of that check.
+     * This is a command, so it needs a {@link BlockingOperator}. It is idempotent: if the outcome is unknown, send it
+     * again.
      *
-     * @param request who asks what.
-     * @return the answer as of now, or the refusal.
+     * @param request the nodes, the mode and the owner of the check.
+     * @return the current answer, or the refusal.
      */
     public StopResult checkStop(final StopRequest request) {
         final CheckStopEncoder command = queries.begin(new CheckStopEncoder())

@@ -3,11 +3,13 @@ package io.stowage.client.blocking;
 import io.stowage.codecs.SilenceHold;
 
 /**
- * A chunk that is DISCONNECTED.
+ * A chunk that is unresponsive (DISCONNECTED) but not LOST yet.
  *
- * @param chunk    id.
- * @param node     id.
- * @param hold     why it is not LOST after the usual delay; {@link SilenceHold#NULL_VAL} where the server does not say.
- * @param lostAtMs when it will be if nothing changes, milliseconds of the server's clock; 0: not by itself.
+ * @param chunk the chunk id.
+ * @param node the id of its node.
+ * @param hold why it does not become LOST after the usual delay; {@link SilenceHold#NULL_VAL} if the server does not
+ *     report this.
+ * @param lostAtMs when it becomes LOST if nothing changes, in milliseconds of the server's clock; 0 if that will not
+ *     happen automatically.
  */
 public record SilentChunk(int chunk, int node, SilenceHold hold, long lostAtMs) {}

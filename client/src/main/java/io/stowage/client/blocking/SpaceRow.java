@@ -3,34 +3,35 @@ package io.stowage.client.blocking;
 import io.stowage.codecs.Tier;
 
 /**
- * The space of a chunk and tier, by term; all sums of both priorities unless their name says otherwise.
+ * The space accounting of one tier of a chunk. All sizes are in bytes, and include both priorities unless their name
+ * ends in {@code Prioritized}.
  *
- * @param chunk                   id.
- * @param tier                    tier.
- * @param segments                of the last reports.
- * @param capacity                valid capacity: total less failed, bytes.
- * @param total                   bytes.
- * @param failed                  bytes.
- * @param allocated               sum of the terms, bytes.
- * @param free                    capacity less allocated, never below 0, bytes.
- * @param thick                   bytes of the last reports.
- * @param thickPending            bytes reserved and not yet reported.
- * @param thickRx                 bytes of reposition destinations.
- * @param thinUsed                bytes measured by the chunk.
- * @param thinNewFresh            bytes live since the last keepalive.
- * @param thinNewAging            bytes live before it and not yet measured.
- * @param thinPending             bytes reserved and not yet reported.
- * @param thinRx                  bytes of reposition destinations.
- * @param thinNominal             nominal bytes of all live thin segments.
- * @param thickPrioritized        of which PRIORITIZED, bytes.
- * @param thickPendingPrioritized of which PRIORITIZED, bytes.
- * @param thickRxPrioritized      of which PRIORITIZED, bytes.
- * @param thinUsedPrioritized     of which PRIORITIZED, bytes.
- * @param thinNewFreshPrioritized of which PRIORITIZED, bytes.
- * @param thinNewAgingPrioritized of which PRIORITIZED, bytes.
- * @param thinPendingPrioritized  of which PRIORITIZED, bytes.
- * @param thinRxPrioritized       of which PRIORITIZED, bytes.
- * @param thinNominalPrioritized  of which PRIORITIZED, bytes.
+ * @param chunk the chunk id.
+ * @param tier the tier.
+ * @param segments the number of segments in the extent managers' last reports.
+ * @param capacity the usable capacity: {@code total} minus {@code failed}.
+ * @param total the total capacity.
+ * @param failed the capacity that has failed.
+ * @param allocated the sum of the thick, thin and {@link #prefetched()} terms, without {@code thinNominal}.
+ * @param free {@code capacity} minus {@code allocated}, but at least 0.
+ * @param thick the nominal size of the reported thick segments.
+ * @param thickPending the thick reservations that no report covers yet.
+ * @param thickRx the space reserved for incoming copies of thick segments.
+ * @param thinUsed the space that thin segments use, as measured by the chunk.
+ * @param thinNewFresh the thin segments that were reported since the last keepalive, and are not measured yet.
+ * @param thinNewAging the thin segments that were reported before the last keepalive, and are not measured yet.
+ * @param thinPending the thin reservations that no report covers yet.
+ * @param thinRx the space reserved for incoming copies of thin segments.
+ * @param thinNominal the nominal size of all live thin segments.
+ * @param thickPrioritized the PRIORITIZED part of {@code thick}.
+ * @param thickPendingPrioritized the PRIORITIZED part of {@code thickPending}.
+ * @param thickRxPrioritized the PRIORITIZED part of {@code thickRx}.
+ * @param thinUsedPrioritized the PRIORITIZED part of {@code thinUsed}.
+ * @param thinNewFreshPrioritized the PRIORITIZED part of {@code thinNewFresh}.
+ * @param thinNewAgingPrioritized the PRIORITIZED part of {@code thinNewAging}.
+ * @param thinPendingPrioritized the PRIORITIZED part of {@code thinPending}.
+ * @param thinRxPrioritized the PRIORITIZED part of {@code thinRx}.
+ * @param thinNominalPrioritized the PRIORITIZED part of {@code thinNominal}.
  */
 public record SpaceRow(
         int chunk,

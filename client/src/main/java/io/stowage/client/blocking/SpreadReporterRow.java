@@ -3,10 +3,10 @@ package io.stowage.client.blocking;
 import io.stowage.codecs.SpreadReportState;
 
 /**
- * Whether the spread report of an extent manager can be relied on.
+ * The freshness of an extent manager's spread report, which counts the failures that its extents survive.
  *
- * @param em    extent manager id.
- * @param state of its report.
- * @param ageMs age of its report, milliseconds; -1: there is none.
+ * @param em the extent manager's id.
+ * @param state whether the report is current, or why not.
+ * @param ageMs the age of the report; -1 if there is none.
  */
 public record SpreadReporterRow(int em, SpreadReportState state, long ageMs) {}

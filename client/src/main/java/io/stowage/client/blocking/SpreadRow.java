@@ -6,26 +6,29 @@ import io.stowage.codecs.SpreadReplyDecoder;
 import io.stowage.codecs.Tier;
 
 /**
- * What the data in a tier of a pool survives: the sums of the current spread reports. Only segments that are current and reachable count.
+ * The fault tolerance of the data in one tier of a pool, summed over the extent managers' current spread reports. Stale
+ * and unreachable segments do not count as redundancy.
  *
- * @param pool         id.
- * @param tier         of the pool.
- * @param known        every extent manager with data there has a current report. Otherwise the counts are true of some extents, and others may survive less.
- * @param ageMs        age of the oldest of these reports, milliseconds.
- * @param chunks       extents by the chunks that they can lose.
- * @param nodes        the same for nodes.
- * @param bricks       the same for bricks; a node without a brick counts as one.
- * @param racks        the same for racks.
- * @param zones        the same for zones.
- * @param unreadable   extents that cannot be read now.
- * @param degraded     extents with a segment that is stale or unreachable.
- * @param movesWaiting extents that a move would spread better, and that wait for it.
- * @param movesRefused extents that a move would spread better, and whose last move was refused or failed.
- * @param movesDone    segments moved for spread since the present repair began.
- * @param rebuilds     segments whose rebuild runs or only waits for its turn.
- * @param repair       whether poor spread is being repaired, or why not. EVEN: none is reported; BLOCKED: all moves were refused.
- * @param locality     of the extents whose volumes are attached.
- * @param tiering      what waits to sink or to be pinned; all zero in the CAPACITY tier.
+ * @param pool the pool id.
+ * @param tier the tier.
+ * @param known whether every extent manager with data there has a current report. If not, the counts cover only some
+ *     extents, and others may survive fewer failures.
+ * @param ageMs the age of the oldest of these reports.
+ * @param chunks the extents, counted by how many chunk failures they survive.
+ * @param nodes the same for node failures.
+ * @param bricks the same for brick failures; a node without a brick counts as one.
+ * @param racks the same for rack failures.
+ * @param zones the same for zone failures.
+ * @param unreadable the number of extents that cannot be read now.
+ * @param degraded the number of extents with a stale or unreachable segment.
+ * @param movesWaiting the number of extents that are waiting for a move to improve their spread.
+ * @param movesRefused the number of extents whose last move to improve their spread was refused or failed.
+ * @param movesDone the number of segments moved since the current spread repair began.
+ * @param rebuilds the number of segments whose rebuild is running, or is queued and not blocked.
+ * @param repair whether poor spread is being repaired, or why not. {@code EVEN} means that none is reported;
+ *     {@code BLOCKED}, that all moves were refused.
+ * @param locality how many extents of attached volumes have a local replica.
+ * @param tiering the data that is waiting to sink or to be pinned; all zero in the CAPACITY tier.
  */
 public record SpreadRow(
         int pool,
@@ -47,28 +50,29 @@ public record SpreadRow(
         Locality locality,
         Tiering tiering) {
     /**
-     * Replicated extents of attached volumes.
+     * Counts of replicated extents by whether they have a replica on the node where their volume is attached.
      *
-     * @param local   those with a replica on their volume's node.
-     * @param remote  those without one.
-     * @param waiting of these, those that wait for a move there.
-     * @param refused of these, those whose last move there was refused or failed.
-     * @param state   whether such moves are granted, or why not. EVEN: none waits or was refused; BLOCKED: all were refused.
+     * @param local the number of extents with such a replica.
+     * @param remote the number of extents without one.
+     * @param waiting the number of remote extents that are waiting for a move to that node.
+     * @param refused the number of remote extents whose last move to that node was refused or failed.
+     * @param state whether such moves are being granted, or why not. {@code EVEN} means that none is waiting or was
+     *     refused; {@code BLOCKED}, that all were refused.
      */
     public record Locality(long local, long remote, long waiting, long refused, BalanceState state) {
-        /** No volume is attached. */
+        /** The value when no volume is attached. */
         public static final Locality NONE = new Locality(0, 0, 0, 0, BalanceState.EVEN);
     }
 
     /**
-     * Conversions that are due.
+     * The backlog of extents that should sink to the CAPACITY tier or be pinned to the PERFORMANCE tier.
      *
-     * @param sinkBytes    nominal bytes of all segments of the extents that are due to sink.
-     * @param sinksRefused of these extents, those whose last reservation was refused.
-     * @param pinsRefused  extents that should be pinned, and whose last reservation was refused.
+     * @param sinkBytes the nominal size of all segments of the extents that are due to sink.
+     * @param sinksRefused the number of those extents whose last reservation was refused.
+     * @param pinsRefused the number of extents that should be pinned and whose last reservation was refused.
      */
     public record Tiering(long sinkBytes, long sinksRefused, long pinsRefused) {
-        /** Nothing is due. */
+        /** An empty backlog. */
         public static final Tiering NONE = new Tiering(0, 0, 0);
     }
 

@@ -1,9 +1,9 @@
 package io.stowage.client.blocking;
 
 /**
- * A hash over the whole state of the server.
+ * A hash of the server's whole replicated state.
  *
- * @param hash     over all tables.
- * @param position log position of that state.
+ * @param hash the hash of all tables.
+ * @param position the log position of that state.
  */
 public record StateHash(long hash, long position) {}

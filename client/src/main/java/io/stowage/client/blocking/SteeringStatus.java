@@ -1,16 +1,16 @@
 package io.stowage.client.blocking;
 
 /**
- * What the server steers repositions by.
+ * The cluster-wide state of segment copies, network health and capabilities.
  *
- * @param repositions         that run.
- * @param repositionMs        how long one takes on average, milliseconds; 0: not known yet.
- * @param poorNodes           nodes with a poor network that are too many to be isolated.
- * @param nodesBehindUplinks  nodes of racks that are hardly reached from outside.
- * @param capabilities        bits of what all chunks must be able to do.
- * @param heldCapabilities    bits of what is held back of that.
- * @param emCapabilities      bits of what all extent managers must be able to do.
- * @param heldEmCapabilities  bits of what is held back of that.
+ * @param repositions the number of running copies.
+ * @param repositionMs the average duration of a copy; 0 if not known yet.
+ * @param poorNodes the number of nodes with a degraded network that are not isolated because too many are affected.
+ * @param nodesBehindUplinks the number of nodes in racks that are barely reachable from other racks.
+ * @param capabilities the bit mask of enabled chunk capabilities, which every chunk must support.
+ * @param heldCapabilities the bit mask of chunk capabilities that an operator prevents from being enabled.
+ * @param emCapabilities the bit mask of enabled extent manager capabilities, which every extent manager must support.
+ * @param heldEmCapabilities the bit mask of extent manager capabilities that an operator prevents from being enabled.
  */
 public record SteeringStatus(
         int repositions,

@@ -1,11 +1,11 @@
 package io.stowage.client.blocking;
 
 /**
- * The cluster's stop lock, while somebody holds it.
+ * The current holder of the stop lock, the cluster-wide lock that lets only one operator at a time take nodes down.
  *
- * @param owner  the number that its owner has chosen.
- * @param holder who took it, for people.
- * @param leftMs time until it expires, milliseconds.
- * @param nodes  how many nodes it keeps in maintenance.
+ * @param owner the token that the holder chose in its request.
+ * @param holder a human-readable name of the holder.
+ * @param leftMs the time until the lock expires.
+ * @param nodes the number of nodes that the lock keeps in maintenance.
  */
 public record StopLock(long owner, String holder, long leftMs, int nodes) {}

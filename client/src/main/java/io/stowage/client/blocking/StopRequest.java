@@ -6,20 +6,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A question whether a set of nodes may stop.
+ * A request to check whether all data stays readable if a set of nodes stops.
  *
- * @param owner      any number but 0, the same in all requests of one caller; take a random one.
- * @param mode       whether it only asks, takes the stop lock, holds the nodes in maintenance, or ends all that.
- * @param durationMs how long from now these last, milliseconds: at most 7 days, and without the lock one minute.
- * @param holder     who takes the lock, for other operators to read; at most 64 bytes.
- * @param domain     id of a zone, rack or brick, all of whose nodes belong to the set; 0: none.
- * @param nodes      ids of further nodes of the set.
+ * @param owner a non-zero token that identifies the caller; choose a random one and use it in all requests.
+ * @param mode whether to only check, to take the stop lock, to also put the nodes into maintenance, or to release all
+ *     of these.
+ * @param durationMs how long from now the check, lock and maintenance last: at most 7 days with the lock, and one
+ *     minute without it.
+ * @param holder the name under which other operators see the lock holder; at most 64 bytes.
+ * @param domain the id of a zone, rack or brick whose nodes all belong to the set; 0 for none.
+ * @param nodes the ids of further nodes in the set.
  */
 public record StopRequest(long owner, StopMode mode, long durationMs, String holder, int domain, List<Integer> nodes) {
     /**
-     * Copies the list.
+     * Creates a request with an immutable copy of the node list.
      *
-     * @throws IllegalArgumentException if the holder is too long.
+     * @throws IllegalArgumentException if {@code holder} is longer than 64 bytes.
      */
     public StopRequest {
         nodes = List.copyOf(nodes);
@@ -30,9 +32,9 @@ public record StopRequest(long owner, StopMode mode, long durationMs, String hol
     }
 
     /**
-     * Ends the check, the lock and the maintenance of an owner.
+     * Creates a request that ends an owner's check, releases its lock and ends its nodes' maintenance.
      *
-     * @param owner as in its requests.
+     * @param owner the token used in the earlier requests.
      * @return the request.
      */
     public static StopRequest release(final long owner) {

@@ -7,21 +7,25 @@ import java.util.List;
 /**
  * The reply to a {@link StopRequest}.
  *
- * @param outcome whether the request was carried out. If not, and after a release, the answer is NOT_KNOWN.
- * @param answer  as of now. While it is PENDING, send the request again.
- * @param held    the owner has got YES for a HOLD of this set, and its nodes are in maintenance.
- * @param ems     the extent managers whose data may depend on the set.
+ * @param outcome whether the server accepted the request. If it did not, and after a release, the answer is
+ *     {@code NOT_KNOWN}.
+ * @param answer whether the nodes may stop. While it is {@code PENDING}, send the request again.
+ * @param held whether the owner's {@code HOLD} of this set was answered with {@code YES}, and the nodes are in
+ *     maintenance.
+ * @param ems the extent managers whose data may depend on these nodes.
  */
 public record StopResult(Outcome outcome, StopAnswer answer, boolean held, List<Em> ems) {
     /**
-     * What is known about the data of one extent manager. The counts are 0 unless the basis is COUNTED.
+     * The effect that stopping the nodes would have on one extent manager's data. The counts are 0 unless the basis is
+     * {@code COUNTED}.
      *
-     * @param em         extent manager id.
-     * @param basis      whether it has counted, or what else is known.
-     * @param unreadable readable extents that would become unreadable.
-     * @param example    id of one of these.
-     * @param unverified further extents that stay readable only if disks are intact that were not compared with the table since their restart.
-     * @param lastCopy   extents that would stay readable without any redundancy.
+     * @param em the extent manager's id.
+     * @param basis whether it has counted its extents for this check, or what else the answer is based on.
+     * @param unreadable the number of readable extents that would become unreadable.
+     * @param example the id of one such extent.
+     * @param unverified the number of further extents that would depend on disks that have not been checked against the
+     *     extent table since their restart.
+     * @param lastCopy the number of extents that would stay readable but have no redundancy.
      */
     public record Em(int em, StopBasis basis, long unreadable, long example, long unverified, long lastCopy) {}
 }

@@ -4,12 +4,13 @@ import io.stowage.codecs.SurvivalDecoder;
 import java.util.OptionalInt;
 
 /**
- * Extents by how many failure domains of one level they can lose at once, in the worst case, and stay readable.
+ * A histogram of extents by how many simultaneous failures they survive in the worst case, for one kind of failure
+ * domain such as nodes or racks.
  *
- * @param none extents that survive no such loss.
- * @param one  extents that survive any one, but not any two.
- * @param two  extents that survive any two, but not any three.
- * @param more extents that survive any three.
+ * @param none the number of extents that a single failure can make unreadable.
+ * @param one the number that survive any one failure, but not every two.
+ * @param two the number that survive any two failures, but not every three.
+ * @param more the number that survive any three failures.
  */
 public record Survival(long none, long one, long two, long more) {
     static Survival of(final SurvivalDecoder counts) {
@@ -21,7 +22,10 @@ public record Survival(long none, long one, long two, long more) {
         return none + one + two + more;
     }
 
-    /** {@return how many losses at once all of these extents survive; 3 stands for 3 or more; empty if there are no extents} */
+    /**
+     * {@return the number of simultaneous failures that every extent survives, capped at 3; empty if there are no
+     * extents}
+     */
     public OptionalInt losses() {
         return extents() == 0 ? OptionalInt.empty() : OptionalInt.of(none > 0 ? 0 : one > 0 ? 1 : two > 0 ? 2 : 3);
     }

@@ -6,16 +6,17 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TargetsReplyDecoder;
 
 /**
- * What a chunk holds of a tier, and should hold.
+ * The current and target amount of data in one tier of a chunk, according to the balance plan.
  *
- * @param capacityBytes valid capacity.
- * @param loadBytes     what it holds once all moves under way are done; thin data as stored.
- * @param targetBytes   what it should hold.
- * @param chunk         chunk id.
- * @param refusals      moves off it that were refused for another reason than a slot, since balance or its removal began.
- * @param refusedReason reason of the last one.
- * @param refusedResult its result; OK: there was none.
- * @param role          what the plan wants of it.
+ * @param capacityBytes the capacity, excluding failed space.
+ * @param loadBytes the data on the chunk once all running moves have finished, with thin data counted as stored.
+ * @param targetBytes the data that the chunk should hold.
+ * @param chunk the chunk id.
+ * @param refusals the number of moves off the chunk that were refused since balancing or its drain began, except for
+ *     lack of a slot.
+ * @param refusedReason the reason for the last such refusal.
+ * @param refusedResult the result code of the last such refusal; {@code OK} if there was none.
+ * @param role the chunk's role in the plan.
  */
 public record TargetRow(
         long capacityBytes,

@@ -3,16 +3,17 @@ package io.stowage.client.blocking;
 import io.stowage.codecs.Tier;
 
 /**
- * What fits into one tier of a pool, and what free room is of no use because one node has more than the others can match.
+ * The usable free space in one tier of a pool. Segments of an extent need different nodes, so free space is
+ * <em>stranded</em> if one node has more than the others can match.
  *
- * @param extentsOfTwo   extents of two replicas that still fit.
- * @param extentsOfThree of three replicas.
- * @param strandedBytes  free room that the widest extents in use cannot take.
- * @param strandedThere  of this on the node that has most of it.
- * @param missingBytes   room on other nodes that would make that useful.
- * @param strandedNode   id of the node; 0: no room is stranded.
- * @param pool           id.
- * @param tier           of the pool.
+ * @param extentsOfTwo the number of extents with two replicas that still fit.
+ * @param extentsOfThree the number of extents with three replicas that still fit.
+ * @param strandedBytes the free space that the widest extents in use cannot occupy.
+ * @param strandedThere the part of {@code strandedBytes} that is on {@code strandedNode}.
+ * @param missingBytes the additional space on other nodes that would make the stranded space usable.
+ * @param strandedNode the id of the node with the most stranded space; 0 if there is none.
+ * @param pool the pool id.
+ * @param tier the tier.
  */
 public record UsableRoomRow(
         long extentsOfTwo,

@@ -4,11 +4,12 @@ import io.stowage.codecs.PoolsReplyDecoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a pool's tiers that its extents can use, allocated or not. The modes follow the allocated share of it. Below feature level 5 it is the whole size.
+ * The size of each tier of a pool that its extents can use, whether allocated or not. The pool's tiering modes depend
+ * on the allocated share of this size. Below feature level 5 it is the tier's whole size.
  *
- * @param pool             id.
- * @param capacityBytes    of its CAPACITY tier.
- * @param performanceBytes of its PERFORMANCE tier.
+ * @param pool the pool id.
+ * @param capacityBytes the usable size of the CAPACITY tier.
+ * @param performanceBytes the usable size of the PERFORMANCE tier.
  */
 public record UsableSizeRow(int pool, long capacityBytes, long performanceBytes) {
     static @Nullable UsableSizeRow of(final PoolsReplyDecoder.RowsDecoder row) {

@@ -3,10 +3,10 @@ package io.stowage.client.blocking;
 import io.stowage.codecs.Tier;
 
 /**
- * How many segments the extents in one tier of a pool have.
+ * The extent widths (numbers of segments per extent) in use in one tier of a pool.
  *
- * @param widths bit w stands for extents of w segments; 0: none is known.
- * @param pool   id.
- * @param tier   of the pool.
+ * @param widths a bit mask in which bit w is set if there are extents with w segments; 0 if unknown.
+ * @param pool the pool id.
+ * @param tier the tier.
  */
 public record WidthsRow(long widths, int pool, Tier tier) {}

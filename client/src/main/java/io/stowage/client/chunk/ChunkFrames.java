@@ -20,7 +20,10 @@ import java.nio.CharBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
-/** Encodes what a chunk sends; reusable. Each method returns the length of the frame, which starts at offset 0. */
+/**
+ * Encodes a chunk's messages into a reused buffer. Each encoding method returns the length of the frame, which starts
+ * at offset 0.
+ */
 final class ChunkFrames {
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(1024);
     private final RegistrationWriter registrations = new RegistrationWriter();
@@ -70,7 +73,7 @@ final class ChunkFrames {
         identity.writeTo(gone.header(), identity.nextCorrelationId());
         final IpAddresses.Words ip = IpAddresses.parse(registration.ip());
         gone.ip().high(ip.high()).low(ip.low());
-        // The encoder stops before the first character that does not fit whole.
+        // Truncates the text at a character boundary.
         final ByteBuffer bytes = ByteBuffer.allocate(DiskGoneEncoder.textLength());
         UTF_8.newEncoder().encode(CharBuffer.wrap(text), bytes, true);
         return MessageHeaderEncoder.ENCODED_LENGTH

@@ -17,27 +17,28 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is written on a chunk's disk, by which the disk is known: disks are replaced, change their places, and come back.
+ * The identity file on a chunk's disk. It lets Stowage recognise a disk that has moved or returned, and distinguish it
+ * from a replacement.
  *
- * @param clusterId that the chunk belongs to.
- * @param chunk     its id there.
- * @param ip        data IP of its node.
- * @param port      of the chunk on its node.
+ * @param clusterId the UUID of the cluster to which the chunk belongs.
+ * @param chunk the chunk id in that cluster.
+ * @param ip the data IP address of its node.
+ * @param port the chunk's port.
  */
 public record ChunkIdentity(UUID clusterId, int chunk, String ip, int port) {
-    /** Name of the file in the chunk's directory. */
+    /** The name of the identity file in the chunk's directory. */
     public static final String FILE = "stowage-chunk";
 
     private static final String UNFINISHED = FILE + ".next";
     private static final int BYTES_MAX = 4_096;
 
     /**
-     * Reads the identity of the disk that a directory is on.
+     * Reads the identity file in a chunk's directory.
      *
-     * @param directory of the chunk.
-     * @return null where nothing was written yet.
-     * @throws NoSuchFileException if there is no such directory.
-     * @throws IOException         if it cannot be read, or says something else.
+     * @param directory the chunk's data directory.
+     * @return the identity, or null if the file does not exist yet.
+     * @throws NoSuchFileException if the directory does not exist.
+     * @throws IOException if the file cannot be read or is malformed.
      */
     public static @Nullable ChunkIdentity read(final Path directory) throws IOException {
         final Path file = directory.resolve(FILE);
@@ -69,10 +70,10 @@ public record ChunkIdentity(UUID clusterId, int chunk, String ip, int port) {
     }
 
     /**
-     * Writes it, durably, whole or not at all.
+     * Writes the identity file atomically and durably.
      *
-     * @param directory of the chunk, which is there.
-     * @throws IOException if that fails; what was there before still is.
+     * @param directory the chunk's data directory, which must exist.
+     * @throws IOException if writing fails; the file is never left partly written.
      */
     public void write(final Path directory) throws IOException {
         final String text = "# Stowage knows this disk by this file: it stays with the data.\ncluster=" + clusterId

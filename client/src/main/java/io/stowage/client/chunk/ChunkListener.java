@@ -8,91 +8,96 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import org.agrona.DirectBuffer;
 
-/** What a chunk hears. Calls come from {@code poll()}; none may call {@code poll()} again. */
+/**
+ * Receives the replies and events of a chunk's client. All methods are called from {@code poll()}, and must not call
+ * {@code poll()} themselves.
+ */
 public interface ChunkListener {
     /**
-     * The chunk was registered, or was known already.
+     * Called when registration has succeeded, also if the chunk was already registered.
      *
-     * @param chunk id, to be kept.
-     * @param node  id.
+     * @param chunk the chunk id, which should be stored with the data.
+     * @param node the id of its node.
      */
     default void onRegistered(final int chunk, final int node) {}
 
     /**
-     * A keepalive was acknowledged.
+     * Called when the server has acknowledged a keepalive.
      *
-     * @param fence      of the ack, a log position.
-     * @param health     as the server sees it.
-     * @param adminState what the operator wants.
-     * @param isolation  whether it gets nothing new though it is alive.
+     * @param fence the acknowledgement's fence, a log position.
+     * @param health the chunk's health as the server sees it.
+     * @param adminState whether the chunk is in service, being drained, or removed.
+     * @param isolation why the chunk is excluded from placement although it is alive, or {@code NONE}.
      */
     default void onAck(final long fence, final Health health, final AdminState adminState, final Isolation isolation) {}
 
     /**
-     * A keepalive was taken but for the capacity that the licence does not cover; its ack follows.
+     * Called when the server has accepted a keepalive but ignored the capacity that exceeds the licence. {@link #onAck}
+     * follows.
      *
-     * @param licensedBytes raw capacity of the licence.
-     * @param wantedBytes   raw capacity of the cluster with this chunk's growth.
+     * @param licensedBytes the raw capacity that the licence covers.
+     * @param wantedBytes the raw capacity that the cluster would have with all of this chunk's capacity.
      */
     default void onUnlicensed(final long licensedBytes, final long wantedBytes) {}
 
     /**
-     * The set of capabilities that are enabled in the cluster changed.
+     * Called when the cluster's enabled capabilities first become known, and whenever they change.
      *
-     * @param enabled bits.
+     * @param enabled the bit mask of enabled capabilities.
      */
     default void onCapabilities(final long enabled) {}
 
     /**
-     * The map of the cluster changed: pull the new one.
+     * Called when the topology or the set of nodes has changed, so that any cached copy should be fetched again.
      *
-     * @param topologyVersion of zones, racks, bricks and places.
-     * @param nodeMapVersion  of the set of nodes.
+     * @param topologyVersion the version of the zones, racks, bricks and node positions.
+     * @param nodeMapVersion the version of the set of nodes.
      */
     default void onTopology(final long topologyVersion, final long nodeMapVersion) {}
 
     /**
-     * Whom the node is to probe, as {@link ChunkProtocol#findPeers} asked.
+     * Called with the peers that this node should probe, in reply to {@link ChunkProtocol#findPeers}.
      *
-     * @param peers valid only during the call.
+     * @param peers the peers; valid only during the call.
      */
     default void onPeers(final FindPeersReplyDecoder.PeersDecoder peers) {}
 
     /**
-     * A registration or keepalive was refused; it is tried again by itself.
+     * Called when a registration or keepalive was refused. The client retries automatically.
      *
-     * @param result   why.
-     * @param reason   what stands behind it.
-     * @param expected figure of the reason.
-     * @param found    figure of the reason.
+     * @param result the result code.
+     * @param reason the detailed reason.
+     * @param expected the limit or value that the server expected; its meaning depends on the reason.
+     * @param found the value that the server found; its meaning depends on the reason.
      */
     default void onRefused(final ResultCode result, final Reason reason, final long expected, final long found) {}
 
     /**
-     * The server refused this chunk for good (a newer incarnation is known, another cluster, removed): nothing is sent any
-     * more.
+     * Called when the server has refused this chunk permanently, for example because a newer incarnation exists, it
+     * belongs to another cluster, or it was removed. The client sends no further registrations or keepalives.
      *
-     * @param result   why.
-     * @param reason   what stands behind it.
-     * @param expected figure of the reason.
-     * @param found    figure of the reason.
+     * @param result the result code.
+     * @param reason the detailed reason.
+     * @param expected the limit or value that the server expected; its meaning depends on the reason.
+     * @param found the value that the server found; its meaning depends on the reason.
      */
     default void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {}
 
     /**
-     * Another member of the cluster leads. The session goes on there by itself; the next ack carries the first new fence.
+     * Called when the cluster has a new leader. The session continues with it automatically. Earlier fences are
+     * discarded, and the next acknowledgement supplies a new one.
      *
-     * @param memberId of the new leader.
+     * @param memberId the id of the new leader.
      */
     default void onLeaderChange(final int memberId) {}
 
     /**
-     * Any other event came.
+     * Called for any event that has no callback of its own.
      *
-     * @param templateId of the message.
-     * @param buffer     with the frame; valid only during the call.
-     * @param offset     of its message header, bytes.
-     * @param length     of the frame, bytes.
+     * @param templateId the SBE template id of the message.
+     * @param buffer the buffer that holds the frame; valid only during the call.
+     * @param offset the byte offset of its message header.
+     * @param length the length of the frame in bytes.
      */
     default void onEvent(final int templateId, final DirectBuffer buffer, final int offset, final int length) {}
 }

@@ -4,13 +4,15 @@ import io.stowage.codecs.Tier;
 import java.util.Arrays;
 
 /**
- * What a chunk measured of itself: reusable, filled by a {@link ChunkProbe}.
+ * The space usage, load and disk health that a chunk reports in a keepalive. Instances are reusable, and are usually
+ * filled in by a {@link ChunkProbe}.
  *
- * <p>It also keeps the fence: the newest that had arrived when the measurement <em>began</em>. Space of a thin segment that
- * became live afterwards is not in the figures, and the server must not think so.
+ * <p>A measurement also records its <em>fence</em>: the latest log position that the server had sent when the
+ * measurement began. Thin segments that became live after that may be missing from the measured usage, so the server
+ * keeps counting them separately.
  */
 public final class ChunkMeasurement {
-    /** The server never sent a fence, or none that counts any more. */
+    /** The fence value if none has been received, or if earlier fences are no longer valid. */
     public static final long NO_FENCE = -1;
 
     private static final int TIERS = 2;
@@ -38,18 +40,18 @@ public final class ChunkMeasurement {
     private int[] peerLossPerMille = new int[8];
     private int peerCount;
 
-    /** An empty measurement. */
+    /** Creates an empty measurement. */
     public ChunkMeasurement() {}
 
     /**
-     * A tier that the chunk offers; one that is not told is not offered.
+     * Sets the capacity and thin usage of a tier. The chunk offers only the tiers for which this is called.
      *
-     * @param tier                 told.
-     * @param total                capacity, bytes.
-     * @param failed               of which failed, bytes.
-     * @param thinUsedNormal       measured bytes of NORMAL thin segments, a multiple of the thin block.
-     * @param thinUsedPrioritized  measured bytes of PRIORITIZED thin segments, a multiple of the thin block.
-     * @return this.
+     * @param tier the tier that was measured.
+     * @param total its total capacity, in bytes.
+     * @param failed the part of that capacity that has failed, in bytes.
+     * @param thinUsedNormal the bytes used by NORMAL thin segments, a multiple of the thin block size.
+     * @param thinUsedPrioritized the bytes used by PRIORITIZED thin segments, a multiple of the thin block size.
+     * @return this measurement.
      */
     public ChunkMeasurement tier(
             final Tier tier,
@@ -67,13 +69,13 @@ public final class ChunkMeasurement {
     }
 
     /**
-     * Sets the I/O load. Without this call the load is shown as not known.
+     * Sets the I/O load. Without this call, the load is shown as unknown.
      *
-     * @param reads               per second.
-     * @param writes              per second.
-     * @param readBandwidthBytes  per second.
-     * @param writeBandwidthBytes per second.
-     * @return this.
+     * @param reads the read operations per second.
+     * @param writes the write operations per second.
+     * @param readBandwidthBytes the bytes read per second.
+     * @param writeBandwidthBytes the bytes written per second.
+     * @return this measurement.
      */
     public ChunkMeasurement load(
             final long reads, final long writes, final long readBandwidthBytes, final long writeBandwidthBytes) {
@@ -86,13 +88,13 @@ public final class ChunkMeasurement {
     }
 
     /**
-     * Internal commands that run on it.
+     * Sets the number of background copies that are running on the chunk.
      *
-     * @param recovers running.
-     * @param migrates running.
-     * @param sinks    running.
-     * @param elevates running.
-     * @return this.
+     * @param recovers the number of rebuilds.
+     * @param migrates the number of moves.
+     * @param sinks the number of copies down to the CAPACITY tier.
+     * @param elevates the number of copies up to the PERFORMANCE tier.
+     * @return this measurement.
      */
     public ChunkMeasurement running(final int recovers, final int migrates, final int sinks, final int elevates) {
         runningRecovers = recovers;
@@ -103,10 +105,10 @@ public final class ChunkMeasurement {
     }
 
     /**
-     * Whether it knows an error of itself.
+     * Sets whether the chunk reports an error of its own.
      *
-     * @param isThere true: health WARNING.
-     * @return this.
+     * @param isThere true to put the chunk into health state {@code WARNING}, in which it receives no new segments.
+     * @return this measurement.
      */
     public ChunkMeasurement warning(final boolean isThere) {
         warning = isThere;
@@ -114,12 +116,15 @@ public final class ChunkMeasurement {
     }
 
     /**
-     * Which disk it has, and how fast that answers. A disk that is much slower than its like gets less new data, and in the end loses what it has.
+     * Sets the disk's name, model and latency. A disk that is much slower than comparable disks receives less new data,
+     * and eventually its data is moved away.
      *
-     * @param name          as in {@code nvme3n1}; the first 16 characters are sent.
-     * @param model         any number that disks share whose latencies may be compared: the same model, measured the same way.
-     * @param latencyMicros median time of a small read past the page cache, microseconds; 0: not measured.
-     * @return this.
+     * @param name the device name, such as {@code nvme3n1}; only the first 16 characters are sent.
+     * @param model an arbitrary number that is equal for disks with comparable latencies: the same model, measured the
+     *     same way.
+     * @param latencyMicros the median latency of a small read that bypasses the page cache, in microseconds; 0 if not
+     *     measured.
+     * @return this measurement.
      */
     public ChunkMeasurement disk(final String name, final int model, final long latencyMicros) {
         disk.name = name;
@@ -129,11 +134,12 @@ public final class ChunkMeasurement {
     }
 
     /**
-     * Whether reads or writes of its disk have failed lately, as with {@code EIO}. The chunk gets the score 0, and its data is moved away. That holds until
-     * keepalives have a {@link #disk latency} and no errors again.
+     * Sets whether disk reads or writes have failed recently, for example with {@code EIO}. If so, the chunk's health
+     * score drops to 0 and its data is moved away, until its keepalives again report a {@link #disk latency} and no
+     * errors.
      *
-     * @param areThere true if they have.
-     * @return this.
+     * @param areThere true if there were I/O errors.
+     * @return this measurement.
      */
     public ChunkMeasurement ioErrors(final boolean areThere) {
         disk.hasIoErrors = areThere;
@@ -141,16 +147,17 @@ public final class ChunkMeasurement {
     }
 
     /**
-     * What its disk says of itself.
+     * Sets the disk's SMART health data.
      *
-     * @param warnings     NVMe's critical warning: 1 spare low, 2 temperature, 4 reliability degraded (also for an ATA disk that says that it fails), 8 read-only,
-     *                     16 power-loss protection failed. With any but 2, its data is moved away; 4 alone, at full wear with full spare and
-     *                     no errors, means worn.
-     * @param sparePercent that is left; 100 where it is not known.
-     * @param wearPercent  of its rated endurance; 0 where it is not known.
-     * @param mediaErrors  in its life.
-     * @param kelvin       its temperature; 0: not known.
-     * @return this.
+     * @param warnings the NVMe critical warning bits: 1 spare low, 2 temperature, 4 reliability degraded (also for an
+     *     ATA disk that predicts its failure), 8 read-only, 16 power-loss protection failed. Any of these but 2 causes
+     *     the data to be moved away, except that 4 alone, with full wear, full spare and no errors, only marks the disk
+     *     as worn.
+     * @param sparePercent the remaining spare capacity; 100 if unknown.
+     * @param wearPercent the used share of the rated endurance; 0 if unknown.
+     * @param mediaErrors the number of media errors in the disk's lifetime.
+     * @param kelvin the disk's temperature; 0 if unknown.
+     * @return this measurement.
      */
     public ChunkMeasurement smart(
             final int warnings,
@@ -167,11 +174,11 @@ public final class ChunkMeasurement {
     }
 
     /**
-     * How fast the link of its node is. Below half of its best, the chunk gets less new data.
+     * Sets the speed of the node's network link. Below half of its highest speed, the chunk receives less new data.
      *
-     * @param megabits     a second, now; 0: not known.
-     * @param bestMegabits a second, the most that it has had.
-     * @return this.
+     * @param megabits the current speed in Mb/s; 0 if unknown.
+     * @param bestMegabits the highest speed that the link has had, in Mb/s.
+     * @return this measurement.
      */
     public ChunkMeasurement link(final long megabits, final long bestMegabits) {
         disk.linkMegabits = megabits;
@@ -180,12 +187,13 @@ public final class ChunkMeasurement {
     }
 
     /**
-     * Another chunk whose reachability was measured; call it once for each.
+     * Reports a degraded network path to a peer. Call it once for each such peer.
      *
-     * @param chunk           id.
-     * @param roundTripMicros median round trip, microseconds; the largest unsigned 32-bit value less one: not reachable.
-     * @param lossPerMille    packets lost.
-     * @return this.
+     * @param chunk the peer's chunk id.
+     * @param roundTripMicros the median round-trip time in microseconds, or {@code 0xFFFF_FFFEL} if the peer is
+     *     unreachable.
+     * @param lossPerMille the packet loss, in thousandths.
+     * @return this measurement.
      */
     public ChunkMeasurement peer(final int chunk, final long roundTripMicros, final int lossPerMille) {
         if (peerCount == peers.length) {
@@ -200,7 +208,7 @@ public final class ChunkMeasurement {
     }
 
     /**
-     * The newest fence that had arrived when the measurement began.
+     * Returns the latest fence that had been received when the measurement began.
      *
      * @return a log position, or {@link #NO_FENCE}.
      */
@@ -208,7 +216,7 @@ public final class ChunkMeasurement {
         return fence;
     }
 
-    /** Forgets all figures and begins under a fence. */
+    /** Resets all values and records the fence for a new measurement. */
     void begin(final long newestFence, final int epoch) {
         fence = newestFence;
         fenceEpoch = epoch;

@@ -1,15 +1,15 @@
 package io.stowage.client.chunk;
 
 /**
- * Measures a chunk at once, just before each keepalive. It must be quick: a slow measurement is made elsewhere, and handed over
- * with {@link ChunkProtocol#startMeasurement} and {@link ChunkProtocol#completeMeasurement}.
+ * Measures a chunk synchronously, just before each keepalive. It must return quickly. Take slow measurements elsewhere,
+ * and submit them with {@link ChunkProtocol#startMeasurement} and {@link ChunkProtocol#completeMeasurement}.
  */
 @FunctionalInterface
 public interface ChunkProbe {
     /**
-     * Measures.
+     * Measures the chunk.
      *
-     * @param measurement empty; to be filled.
+     * @param measurement an empty measurement to fill in.
      */
     void measure(ChunkMeasurement measurement);
 }

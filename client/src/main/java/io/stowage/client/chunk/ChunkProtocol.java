@@ -17,22 +17,26 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The chunk's side of the protocol: registers the node and the chunk, then keeps alive with measured space.
+ * The chunk's side of the protocol, as a state machine: it registers the node and the chunk, then sends keepalives with
+ * space measurements.
  *
- * <p>The fence of a keepalive is the newest that had arrived <em>before</em> its measurement was taken. With a
- * {@link ChunkProbe}, both happen in {@link #poll}. A slow measurement is taken elsewhere, between
- * {@link #startMeasurement} and {@link #completeMeasurement}; until it is complete, keepalives repeat the last one with
- * <em>its</em> fence, so that the chunk is not thought dead and no newer segment is thought measured.
+ * <p>Each keepalive carries the latest fence that was received <em>before</em> its measurement began. With a
+ * {@link ChunkProbe}, {@link #poll} takes the measurement itself. A slow measurement runs elsewhere, between
+ * {@link #startMeasurement} and {@link #completeMeasurement}. Meanwhile keepalives repeat the previous measurement with
+ * its original fence, so that the chunk stays alive and no newer segment counts as measured.
  *
- * <p>A session speaks for one sender. A chunk without an id registers in a session without sender; then {@link #state()} is
- * {@link ChunkState#REOPEN}, and the driver opens the next session under the identity, which carries the id by then. Where the server lets
- * the session go on under that id, the driver tells of the same one again.
+ * <p>A session is authenticated for one sender id. A new chunk registers in a session without an id, after which
+ * {@link #state()} is {@link ChunkState#REOPEN} and the identity holds the assigned id. The caller must then open a new
+ * session or, if the server allows the session to continue, pass the same one to {@link #onConnected} again.
  *
- * <p>Time comes in as a parameter, frames leave through a {@link FrameSink}. Allocates nothing once registered. Not
- * thread-safe.
+ * <p>The caller supplies the time, and frames are sent through a {@link FrameSink}. Does not allocate once registered.
+ * Not thread-safe.
  */
 public final class ChunkProtocol {
-    /** Tries for which a node waits that others fall silent at its old or its new address: by default a minute, four session timeouts. */
+    /**
+     * How often a node whose IP address has changed retries its registration, while waiting for other chunks at its old
+     * or new address to time out. By default that takes one minute, or four session timeouts.
+     */
     private static final int RENUMBERING_TRIES = 60;
 
     private static final int PORT_MASK = 0xFF;
@@ -80,13 +84,13 @@ public final class ChunkProtocol {
     private boolean isGoneTold;
 
     /**
-     * Makes a protocol that waits for its first session.
+     * Creates a protocol that waits for its first session.
      *
-     * @param settings     times.
-     * @param registration of the chunk and its node.
-     * @param identity     with the chunk's id as its sender, or 0 if it has none yet.
-     * @param probe        measures at once; null: measurements are handed over.
-     * @param listener     to be told.
+     * @param settings the intervals and timeouts.
+     * @param registration the chunk and node to register.
+     * @param identity the command identity, whose sender is the chunk id, or 0 if the chunk has none yet.
+     * @param probe measures the chunk before each keepalive; null if the application submits the measurements.
+     * @param listener the listener for replies and events.
      */
     public ChunkProtocol(
             final ChunkSettings settings,
@@ -102,9 +106,9 @@ public final class ChunkProtocol {
     }
 
     /**
-     * A session opened, under the sender of the identity.
+     * Handles a newly opened session, which must be authenticated for the identity's sender id.
      *
-     * @param newSink to its server.
+     * @param newSink sends frames in that session.
      */
     public void onConnected(final FrameSink newSink) {
         if (state != ChunkState.STOPPED) {
@@ -116,24 +120,29 @@ public final class ChunkProtocol {
     }
 
     /**
-     * Says that the chunk's id is kept with its data. It registers in the next session even if it has an id, for the disk may have moved; if it has none, the disk is
-     * a new one, whichever was at its address before. Raises the incarnation by up to 255, depending on the port.
+     * Declares that the chunk stores its id with its data, and makes it register in the next session. A chunk with an
+     * id registers because its disk may have moved. One without an id is treated as a new disk, whichever chunk had its
+     * address before. The first call raises the incarnation by up to 255, depending on the port.
      */
     public void register() {
         if (!keepsId) {
-            // The daemons of a machine often share an incarnation, and the server tells a disk from its clone by that.
+            // The daemons of one machine often start with the same incarnation, but the server needs different ones to
+            // distinguish a disk from its clone.
             identity.incarnation(identity.incarnation() + (registration.port() & PORT_MASK));
         }
         keepsId = true;
         isToRegister = true;
     }
 
-    /** The chunk's address has changed: it stops rather than take another id from a server that knows chunks by their address alone. */
+    /**
+     * Makes the client stop if registration returns a different chunk id. Call it when the chunk's address has changed,
+     * because an older server identifies chunks by their address alone.
+     */
     public void insistOnId() {
         insistsOnId = true;
     }
 
-    /** The session was lost or closed. */
+    /** Handles the loss or closing of the session, and discards its fences. */
     public void onDisconnected() {
         sink = null;
         forgetFences();
@@ -143,10 +152,10 @@ public final class ChunkProtocol {
     }
 
     /**
-     * No session will ever open: the server refused for good.
+     * Stops the protocol and notifies the listener, because the server has permanently refused a session.
      *
-     * @param result why.
-     * @param reason what stands behind it.
+     * @param result the result code of the refusal.
+     * @param reason the detailed reason.
      */
     public void stop(final ResultCode result, final Reason reason) {
         if (state != ChunkState.STOPPED) {
@@ -156,10 +165,10 @@ public final class ChunkProtocol {
     }
 
     /**
-     * One step of the duty cycle.
+     * Runs one step of the duty cycle: sends the registration or keepalive that is due.
      *
-     * @param nowNs time.
-     * @return how much was done; 0 for nothing.
+     * @param nowNs the current time, in nanoseconds of a monotonic clock.
+     * @return the amount of work done; 0 if idle.
      */
     public int poll(final long nowNs) {
         final FrameSink out = sink;
@@ -184,12 +193,12 @@ public final class ChunkProtocol {
     }
 
     /**
-     * A frame arrived.
+     * Handles a frame from the server.
      *
-     * @param frame  valid only during the call.
-     * @param offset of its message header, bytes.
-     * @param length of the frame, bytes.
-     * @param nowNs  time.
+     * @param frame the buffer that holds the frame; used only during the call.
+     * @param offset the byte offset of its message header.
+     * @param length the length of the frame in bytes.
+     * @param nowNs the current time, in nanoseconds of a monotonic clock.
      */
     public void onFrame(final DirectBuffer frame, final int offset, final int length, final long nowNs) {
         if (!reader.wrap(frame, offset, length)) {
@@ -221,18 +230,21 @@ public final class ChunkProtocol {
     }
 
     /**
-     * A measurement begins now: its figures will hold nothing that becomes live from here on.
+     * Clears a measurement and stamps it with the latest fence. Call it before measuring, so that the server does not
+     * count segments that become live later as measured.
      *
-     * @param measurement to be filled; it is emptied and stamped with the newest fence.
+     * @param measurement the measurement that the caller will fill in.
      */
     public void startMeasurement(final ChunkMeasurement measurement) {
         measurement.begin(newestFence, fenceEpoch);
     }
 
     /**
-     * A measurement is complete: keepalives carry it from now on, and may no longer be changed.
+     * Submits a finished measurement. Keepalives carry it from now on, so it must not be modified until another one
+     * replaces it.
      *
-     * @param measurement started before, and not the one handed over last.
+     * @param measurement a measurement passed to {@link #startMeasurement} before, and not the instance that was
+     *     submitted last.
      */
     public void completeMeasurement(final ChunkMeasurement measurement) {
         if (measurement.fenceEpoch() != fenceEpoch) {
@@ -242,18 +254,23 @@ public final class ChunkProtocol {
     }
 
     /**
-     * Asks whom this node is to probe; {@link ChunkListener#onPeers} tells. From then on the node is probed itself, at the UDP port with the number of this chunk's port,
-     * and the peers of this chunk's measurements speak for it: those that were found poor, and its own id for a poor link of the node. Ask again now and then.
+     * Requests the peers that this node should probe; the result goes to {@link ChunkListener#onPeers}. Call it
+     * periodically, because the topology changes.
+     *
+     * <p>From then on, other nodes also probe this node, on the UDP port with the same number as this chunk's port.
+     * This chunk reports the node's probe results with {@link ChunkMeasurement#peer(int, long, int)}: each peer with a
+     * degraded path, and its own id if the node's link is degraded.
      */
     public void findPeers() {
         wantsPeers = true;
     }
 
     /**
-     * The chunk's disk is gone. From now on the server is told so in place of registrations and keepalives, and takes the chunk at this address for lost at once;
-     * one that is too old for that finds it silent. A disk that comes back needs a new client.
+     * Reports that the chunk's disk is gone. From now on, this report is sent instead of registrations and keepalives,
+     * and the server marks the chunk at this address as lost immediately. A server that is too old for the report sees
+     * an unresponsive chunk. If the disk returns, create a new client.
      *
-     * @param text for operators: which disk, and what is in its place; the first 128 bytes count.
+     * @param text a description for operators: which disk is gone, and what is in its place; truncated to 128 bytes.
      */
     public void diskGone(final String text) {
         timed &= text.equals(goneText);
@@ -262,43 +279,31 @@ public final class ChunkProtocol {
     }
 
     /**
-     * Whether what {@link #diskGone} says has been sent.
+     * Returns whether the report of {@link #diskGone} has been sent.
      *
-     * @return false before a session took it.
+     * @return false until a session has accepted it for sending.
      */
     public boolean isDiskGoneTold() {
         return isGoneTold;
     }
 
-    /**
-     * Where this client stands.
-     *
-     * @return its state.
-     */
+    /** {@return the state of the protocol} */
     public ChunkState state() {
         return state;
     }
 
-    /**
-     * What the server refused last.
-     *
-     * @return null where it has refused nothing.
-     */
+    /** {@return the server's most recent refusal, or null if there was none} */
     public @Nullable Refusal refusal() {
         return refusal;
     }
 
-    /**
-     * The chunk's id.
-     *
-     * @return 0 before it is registered.
-     */
+    /** {@return the chunk id, or 0 before registration} */
     public int chunk() {
         return identity.sender();
     }
 
     /**
-     * The newest fence that arrived.
+     * Returns the latest fence received from the server.
      *
      * @return a log position, or {@link ChunkMeasurement#NO_FENCE}.
      */
@@ -338,7 +343,8 @@ public final class ChunkProtocol {
     private int keepAlive(final FrameSink out, final long nowNs) {
         final boolean waits = awaitedCorrelationId != 0 && nowNs - deadlineNs < 0;
         if (wantsPeers && !waits) {
-            // Whoever gets no answer asks again one day. Its refusal is not to be taken for that of a keepalive.
+            // The reply is not tracked, because the application repeats this request periodically. Clear the awaited
+            // id, so that a refusal is not mistaken for that of a keepalive.
             awaitedCorrelationId = 0;
             wantsPeers = out.offer(frames.buffer(), 0, frames.findPeers(identity, identity.nextCorrelationId())) < 0;
             return wantsPeers ? 0 : 1;
@@ -387,7 +393,10 @@ public final class ChunkProtocol {
         return nowNs - deadlineNs >= 0;
     }
 
-    /** What was sent again is answered by the reply to any of its tries. */
+    /**
+     * Returns whether a reply belongs to the outstanding request. If the request was resent, a reply to any of its
+     * attempts counts.
+     */
     private boolean isAwaited(final ReplyHeaderDecoder header) {
         return awaitedCorrelationId != 0
                 && header.correlationId() >= firstAwaitedCorrelationId
@@ -434,7 +443,7 @@ public final class ChunkProtocol {
         if (result == ResultCode.PARTIAL) {
             listener.onUnlicensed(reply.expected(), reply.found());
         }
-        // A late ack is an ack: the newest fence counts, whichever keepalive it answers.
+        // A late acknowledgement is still valid: keep the newest fence, whichever keepalive it answers.
         newestFence = Math.max(newestFence, reply.fence());
         if (topologyVersion != reply.topologyVersion() || nodeMapVersion != reply.nodeMapVersion()) {
             topologyVersion = reply.topologyVersion();
@@ -457,10 +466,11 @@ public final class ChunkProtocol {
                 state = ChunkState.REGISTER_CHUNK;
             }
         } else if (reason == Reason.INCARNATION_TOO_OLD && !isAccepted) {
-            // A chunk that has just started is the newest, whatever the clock said that gave it its incarnation.
+            // A chunk that has just started is the newest instance, even if its incarnation came from a clock that went
+            // backwards.
             identity.incarnation(expected + 1 + (keepsId ? spread() : 0));
             if (keepsId) {
-                // The server hears only the incarnation that has registered.
+                // The server accepts keepalives only from the incarnation that registered.
                 state = ChunkState.REGISTER_NODE;
             }
             dueNs = nowNs;
@@ -475,7 +485,10 @@ public final class ChunkProtocol {
         }
     }
 
-    /** So that clones at several addresses, which are told the same incarnation, do not all take the same next one. */
+    /**
+     * Returns an address-dependent offset for a raised incarnation, so that clones of a disk that get the same refusal
+     * do not all choose the same next incarnation.
+     */
     private int spread() {
         return (registration.ip().hashCode() * SPREAD_FACTOR + registration.port()) & SPREAD_MASK;
     }
@@ -483,8 +496,9 @@ public final class ChunkProtocol {
     private void retry(final ResultCode result, final Reason reason, final long nowNs) {
         switch (state) {
             case AWAIT_NODE -> {
-                // An operator moved or renamed the node: what he said stands.
-                // Where a new disk of this machine keeps another node alive at its address, waiting has no end.
+                // Go on to register the chunk if an operator moved or renamed the node, because that change takes
+                // precedence. Also go on after too many retries: a new disk in this machine may keep another node alive
+                // at this address forever.
                 renumberingTries = reason == Reason.CHUNK_ELSEWHERE ? renumberingTries + 1 : 0;
                 final boolean isElsewhere = reason == Reason.NODE_DIFFERS || renumberingTries > RENUMBERING_TRIES;
                 state = isElsewhere ? ChunkState.REGISTER_CHUNK : ChunkState.REGISTER_NODE;
@@ -498,8 +512,8 @@ public final class ChunkProtocol {
                 if (reason == Reason.FENCE_FROM_THE_FUTURE) {
                     forgetFences();
                 } else if (result == ResultCode.UNKNOWN_CHUNK) {
-                    // It names the id that it had: a state that was started afresh lets it keep it.
-                    // Two disks of one identity would take it from each other for ever, if neither waited.
+                    // Register again with the previous id, which a server that was started afresh lets the chunk keep.
+                    // The delay stops two disks with the same identity from taking it from each other forever.
                     forgetFences();
                     dueNs = keepsId && isJustRegistered ? nowNs + settings.retryDelayNs() : nowNs;
                     state = ChunkState.REGISTER_NODE;
@@ -510,8 +524,9 @@ public final class ChunkProtocol {
     }
 
     /**
-     * A server that comes back may have lost the end of its log and written another, in which an old fence would mean a later
-     * moment than it did. Without fence the server waits for one keepalive more, no harm done.
+     * Discards all received fences. A restarted server may have lost the end of its log and rewritten it, so that an
+     * old fence would denote a later moment than it did. Without a fence, the server merely waits for one more
+     * keepalive.
      */
     private void forgetFences() {
         newestFence = ChunkMeasurement.NO_FENCE;

@@ -3,18 +3,18 @@ package io.stowage.client.chunk;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Times of a {@link ChunkProtocol}.
+ * The intervals and timeouts of a {@link ChunkProtocol}, in nanoseconds.
  *
- * @param keepAliveIntervalNs from one keepalive to the next, nanoseconds; well below the cluster's chunk session timeout.
- * @param requestTimeoutNs    after which a keepalive or registration counts as lost and is sent again, nanoseconds.
- * @param retryDelayNs        pause before a refused registration is tried again, nanoseconds.
+ * @param keepAliveIntervalNs the time between keepalives, well below the cluster's {@code CHUNK_SESSION_TIMEOUT_MS}.
+ * @param requestTimeoutNs the time after which an unanswered keepalive or registration is sent again.
+ * @param retryDelayNs the delay before a refused registration is retried.
  */
 public record ChunkSettings(long keepAliveIntervalNs, long requestTimeoutNs, long retryDelayNs) {
-    /** A keepalive every 2 s, lost after 5 s, registration tried again after 1 s. */
+    /** The defaults: a keepalive every 2 s, a request timeout of 5 s, and a retry delay of 1 s. */
     public static final ChunkSettings DEFAULTS =
             new ChunkSettings(TimeUnit.SECONDS.toNanos(2), TimeUnit.SECONDS.toNanos(5), TimeUnit.SECONDS.toNanos(1));
 
-    /** Checks the figures. */
+    /** Creates settings; all values must be positive. */
     public ChunkSettings {
         if (keepAliveIntervalNs <= 0 || requestTimeoutNs <= 0 || retryDelayNs <= 0) {
             throw new IllegalArgumentException("a chunk's intervals and timeouts must be positive, found "
@@ -23,10 +23,10 @@ public record ChunkSettings(long keepAliveIntervalNs, long requestTimeoutNs, lon
     }
 
     /**
-     * The same with another interval.
+     * Returns a copy with a different keepalive interval.
      *
-     * @param intervalNs nanoseconds.
-     * @return a copy.
+     * @param intervalNs the interval in nanoseconds.
+     * @return the new settings.
      */
     public ChunkSettings withKeepAliveIntervalNs(final long intervalNs) {
         return new ChunkSettings(intervalNs, requestTimeoutNs, retryDelayNs);

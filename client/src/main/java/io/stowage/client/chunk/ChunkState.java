@@ -1,36 +1,37 @@
 package io.stowage.client.chunk;
 
 /**
- * Where a chunk's client stands.
+ * The state of a chunk's client.
  *
  * <pre>
  *  DISCONNECTED --session without id--&gt; REGISTER_NODE --&gt; AWAIT_NODE --&gt; REGISTER_CHUNK --&gt; AWAIT_CHUNK --&gt; REOPEN
  *  REOPEN --session lost or reopened--&gt; DISCONNECTED --session under its id--&gt; ALIVE
- *  ALIVE --UNKNOWN_CHUNK--&gt; REOPEN (without id)     any --session lost--&gt; DISCONNECTED     any --refused for good--&gt; STOPPED
+ *  ALIVE --UNKNOWN_CHUNK--&gt; REGISTER_NODE
+ *  any --session lost--&gt; DISCONNECTED     any --permanent refusal--&gt; STOPPED
  * </pre>
  */
 public enum ChunkState {
-    /** No session. */
+    /** No session is open. */
     DISCONNECTED,
 
-    /** {@code RegisterNode} is to be sent. */
+    /** The client is about to send {@code RegisterNode}. */
     REGISTER_NODE,
 
-    /** {@code RegisterNode} was sent. */
+    /** Waiting for the reply to {@code RegisterNode}. */
     AWAIT_NODE,
 
-    /** {@code RegisterChunk} is to be sent. */
+    /** The client is about to send {@code RegisterChunk}. */
     REGISTER_CHUNK,
 
-    /** {@code RegisterChunk} was sent. */
+    /** Waiting for the reply to {@code RegisterChunk}. */
     AWAIT_CHUNK,
 
-    /** The session must be opened anew, under the sender id that is known now. */
+    /** The chunk is registered, and the session must be reopened under its assigned id. */
     REOPEN,
 
-    /** Keepalives flow. */
+    /** The chunk is registered and sends keepalives. */
     ALIVE,
 
-    /** Refused for good: nothing is sent any more. */
+    /** The server has refused the chunk permanently, and the client has stopped sending. */
     STOPPED
 }

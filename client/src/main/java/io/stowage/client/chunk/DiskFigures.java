@@ -2,7 +2,10 @@ package io.stowage.client.chunk;
 
 import io.stowage.codecs.KeepAliveEncoder;
 
-/** The part of a {@link ChunkMeasurement} that is about disk and link. A figure that is too large for its field is sent as the largest. */
+/**
+ * The disk and network link values of a {@link ChunkMeasurement}. Values that are too large for their message fields
+ * are clamped.
+ */
 final class DiskFigures {
     static final int ALL_PERCENT = 100;
 
@@ -20,7 +23,7 @@ final class DiskFigures {
     long linkMegabits;
     long linkBestMegabits;
 
-    /** Into a keepalive whose fields are zero. */
+    /** Writes the values into a keepalive whose fields are zeroed. */
     void writeTo(final KeepAliveEncoder keepAlive) {
         keepAlive
                 .diskModel(Integer.toUnsignedLong(model))

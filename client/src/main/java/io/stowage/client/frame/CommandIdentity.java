@@ -4,10 +4,10 @@ import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.Role;
 
 /**
- * Who sends: fills the header of every command, and numbers the commands.
+ * The identity of a client that sends commands. It fills in their headers and assigns their correlation ids.
  *
- * <p>Correlation ids are positive, grow, and never repeat within one identity, across reconnects too, so that a reply that comes
- * late is never taken for another's. Not thread-safe.
+ * <p>Correlation ids are positive, increasing and unique within one identity, even across reconnects, so that a late
+ * reply is never matched to the wrong command. Not thread-safe.
  */
 public final class CommandIdentity {
     private final Role role;
@@ -18,11 +18,11 @@ public final class CommandIdentity {
     private long lastCorrelationId;
 
     /**
-     * An identity that does not know its cluster yet.
+     * Creates an identity without a cluster UUID.
      *
-     * @param role        of the sender.
-     * @param sender      id of the extent manager or chunk; 0 for the others, and for a chunk that has none yet.
-     * @param incarnation raised at each restart or leader change of the sender.
+     * @param role the sender's role.
+     * @param sender the id of the extent manager or chunk; 0 for other roles and for a chunk that has no id yet.
+     * @param incarnation a number that increases each time the sender restarts or fails over.
      */
     public CommandIdentity(final Role role, final int sender, final long incarnation) {
         this.role = role;
@@ -31,11 +31,11 @@ public final class CommandIdentity {
     }
 
     /**
-     * Tells the cluster that every command names.
+     * Sets the cluster UUID that is written into every command.
      *
-     * @param high half of its UUID.
-     * @param low  half of its UUID.
-     * @return this.
+     * @param high the upper 64 bits of the UUID.
+     * @param low the lower 64 bits of the UUID.
+     * @return this identity.
      */
     public CommandIdentity cluster(final long high, final long low) {
         clusterHigh = high;
@@ -44,10 +44,10 @@ public final class CommandIdentity {
     }
 
     /**
-     * Tells the id under which a chunk was registered.
+     * Sets the sender id, typically after a chunk has been registered.
      *
-     * @param id of the sender.
-     * @return this.
+     * @param id the sender id.
+     * @return this identity.
      */
     public CommandIdentity sender(final int id) {
         sender = id;
@@ -55,104 +55,81 @@ public final class CommandIdentity {
     }
 
     /**
-     * Raises the incarnation.
+     * Sets the incarnation.
      *
-     * @param value the new one.
-     * @return this.
+     * @param value the new, higher incarnation.
+     * @return this identity.
      */
     public CommandIdentity incarnation(final long value) {
         incarnation = value;
         return this;
     }
 
-    /**
-     * Whether a cluster was told.
-     *
-     * @return false while both halves are 0.
-     */
+    /** {@return whether a non-zero cluster UUID has been set} */
     public boolean knowsCluster() {
         return clusterHigh != 0 || clusterLow != 0;
     }
 
-    /**
-     * High half of the cluster's UUID.
-     *
-     * @return 0 while unknown.
-     */
+    /** {@return the upper 64 bits of the cluster UUID, or 0 while it is unknown} */
     public long clusterHigh() {
         return clusterHigh;
     }
 
-    /**
-     * Low half of the cluster's UUID.
-     *
-     * @return 0 while unknown.
-     */
+    /** {@return the lower 64 bits of the cluster UUID, or 0 while it is unknown} */
     public long clusterLow() {
         return clusterLow;
     }
 
-    /**
-     * Role of the sender.
-     *
-     * @return the role.
-     */
+    /** {@return the sender's role} */
     public Role role() {
         return role;
     }
 
-    /**
-     * Id of the sender.
-     *
-     * @return 0 for none.
-     */
+    /** {@return the id of the extent manager or chunk, or 0 if there is none} */
     public int sender() {
         return sender;
     }
 
-    /**
-     * Incarnation of the sender.
-     *
-     * @return the incarnation.
-     */
+    /** {@return the sender's incarnation} */
     public long incarnation() {
         return incarnation;
     }
 
     /**
-     * Takes the next correlation id.
+     * Allocates the next correlation id.
      *
-     * @return positive, never used before.
+     * @return a positive id that this identity has not used before.
      */
     public long nextCorrelationId() {
         return ++lastCorrelationId;
     }
 
     /**
-     * Leaves some correlation ids out.
+     * Advances the correlation id counter without using the skipped ids.
      *
-     * @param count not negative.
+     * @param count the number of ids to skip; not negative.
      */
     public void skip(final int count) {
         lastCorrelationId += count;
     }
 
     /**
-     * Fills a header as this sender.
+     * Writes this identity into a command header.
      *
-     * @param header        of the command.
-     * @param correlationId to be returned by the reply.
+     * @param header the header to fill in.
+     * @param correlationId the id that the reply will carry.
      */
     public void writeTo(final CommandHeaderEncoder header, final long correlationId) {
         writeTo(header, correlationId, sender, incarnation);
     }
 
     /**
-     * Fills a header on behalf of another sender, as an operator may.
+     * Writes a command header on behalf of another sender, as an operator may. The role and cluster remain this
+     * identity's.
      *
-     * @param header            of the command.
-     * @param correlationId     to be returned by the reply.
-     * @param actingFor         id of the extent manager or chunk.
+     * @param header the header to fill in.
+     * @param correlationId the id that the reply will carry.
+     * @param actingFor the id of the extent manager or chunk.
      * @param actingIncarnation its incarnation.
      */
     public void writeTo(

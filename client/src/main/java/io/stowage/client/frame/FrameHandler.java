@@ -2,16 +2,16 @@ package io.stowage.client.frame;
 
 import org.agrona.DirectBuffer;
 
-/** Takes frames that arrived. */
+/** A callback for frames received from the server. */
 @FunctionalInterface
 public interface FrameHandler {
     /**
-     * One frame arrived.
+     * Handles one received frame.
      *
-     * @param buffer with the frame; valid only during the call.
-     * @param offset of its message header, bytes.
-     * @param length of the frame, bytes.
-     * @return false to get the same frame again with a later poll (nothing behind it is delivered before), else true.
+     * @param buffer the buffer that holds the frame; valid only during the call.
+     * @param offset the byte offset of its message header.
+     * @param length the length of the frame in bytes.
+     * @return true if the frame was consumed; false to have a later poll deliver it again, before any subsequent frame.
      */
     boolean onFrame(DirectBuffer buffer, int offset, int length);
 }

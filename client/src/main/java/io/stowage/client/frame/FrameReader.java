@@ -3,20 +3,20 @@ package io.stowage.client.frame;
 import io.stowage.codecs.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
 
-/** Reads the message header of a frame, and says whether what follows can be decoded at all. Reusable, allocates nothing. */
+/** Reads the message header of a frame, and checks that the message can be decoded. Reusable; does not allocate. */
 public final class FrameReader {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
-    /** Makes a reader. */
+    /** Creates a reader. */
     public FrameReader() {}
 
     /**
-     * Looks at a frame.
+     * Reads and validates the header of a frame.
      *
-     * @param buffer with the frame.
-     * @param offset of its message header, bytes.
-     * @param length of the frame, bytes.
-     * @return whether it is a frame of our schema and at least as long as its root block.
+     * @param buffer the buffer that holds the frame.
+     * @param offset the byte offset of its message header.
+     * @param length the length of the frame in bytes.
+     * @return whether the frame uses Stowage's schema and is long enough for its root block.
      */
     public boolean wrap(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
@@ -27,20 +27,12 @@ public final class FrameReader {
                 && length >= MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
     }
 
-    /**
-     * The header of the frame looked at last.
-     *
-     * @return a flyweight over it, for {@code wrapAndApplyHeader}.
-     */
+    /** {@return the header of the last wrapped frame, as a flyweight to pass to {@code wrapAndApplyHeader}} */
     public MessageHeaderDecoder header() {
         return header;
     }
 
-    /**
-     * Which message it is.
-     *
-     * @return its template id.
-     */
+    /** {@return the SBE template id of the last wrapped frame, which identifies its message type} */
     public int templateId() {
         return header.templateId();
     }

@@ -2,22 +2,21 @@ package io.stowage.client.frame;
 
 import org.agrona.DirectBuffer;
 
-/** Where frames leave to: a session's publication, or the simulator's network. Never blocks and never throws for back pressure. */
+/**
+ * A destination for outgoing frames, such as a session or the simulator's network. Never blocks, and does not throw on
+ * back pressure.
+ */
 public interface FrameSink {
     /**
-     * Offers one frame; the sink copies it before it returns.
+     * Offers one frame. The sink copies it, so the buffer can be reused.
      *
-     * @param buffer with the frame.
-     * @param offset of its message header, bytes.
-     * @param length of the frame, bytes.
-     * @return positive if taken, else a code of {@link OfferCode}.
+     * @param buffer the buffer that holds the frame.
+     * @param offset the byte offset of its message header.
+     * @param length the length of the frame in bytes.
+     * @return a positive value if the frame was accepted, otherwise an {@link OfferCode}.
      */
     long offer(DirectBuffer buffer, int offset, int length);
 
-    /**
-     * The longest frame that {@link #offer} takes.
-     *
-     * @return bytes.
-     */
+    /** {@return the maximum frame length that {@link #offer} accepts, in bytes} */
     int maxFrameLength();
 }

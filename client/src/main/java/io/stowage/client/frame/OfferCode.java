@@ -3,54 +3,58 @@ package io.stowage.client.frame;
 import io.aeron.Publication;
 
 /**
- * What a call returns instead of a positive correlation id: nothing was sent and nothing was changed.
+ * The negative codes that a request method returns instead of a correlation id. Each means that nothing was sent and
+ * nothing was changed.
  *
- * <p>The first five have Aeron's values and meanings; ours are below -100.
+ * <p>The first five have Aeron's values and meanings; Stowage's own are below -100.
  */
 public final class OfferCode {
-    /** No session now; the client reconnects by itself: try again later. */
+    /** There is currently no connection to a server or leader. The client reconnects automatically; retry later. */
     public static final long NOT_CONNECTED = Publication.NOT_CONNECTED;
 
-    /** The way out is full: try again after a poll. */
+    /** The send buffer is full. Retry after a poll. */
     public static final long BACK_PRESSURED = Publication.BACK_PRESSURED;
 
-    /** Aeron turned over a term: try again at once. */
+    /** Aeron was rotating its log buffer. Retry immediately. */
     public static final long ADMIN_ACTION = Publication.ADMIN_ACTION;
 
-    /** The client is closed: do not try again. */
+    /** The client is closed. Do not retry. */
     public static final long CLOSED = Publication.CLOSED;
 
-    /** The publication is used up; the client reconnects by itself: try again later. */
+    /** The Aeron publication has reached its maximum position. The client reconnects automatically; retry later. */
     public static final long MAX_POSITION_EXCEEDED = Publication.MAX_POSITION_EXCEEDED;
 
-    /** The session is open but the client has not made itself known yet: try again after a poll. */
+    /** The session is open, but the client is still registering with the server. Retry after a poll. */
     public static final long NOT_READY = -101;
 
-    /** As many requests as the context allows wait for their replies: try again after a poll. */
+    /** The configured limit on unanswered requests has been reached. Retry after a poll. */
     public static final long TOO_MANY_IN_FLIGHT = -102;
 
-    /** The frame is longer than the channel takes: ask for less at once, or use longer terms. */
+    /** The frame exceeds the channel's maximum length. Send a smaller request, or increase the Aeron term length. */
     public static final long FRAME_TOO_LONG = -103;
 
-    /** A newer incarnation is known, or the server refused this one for good: stop. */
+    /** The server has refused this client permanently, for example because a newer incarnation exists. Do not retry. */
     public static final long STOPPED = -104;
 
-    /** The space version is covered by a report already: use {@code removeSegments} instead. */
+    /**
+     * The reservation cannot be released, because a report already covers its space version. Use {@code removeSegments}
+     * instead.
+     */
     public static final long VERSION_ENDED = -105;
 
-    /** The request asks for nothing: add an item. */
+    /** The request has no items. */
     public static final long EMPTY_REQUEST = -106;
 
-    /** More items than the context allows: split the request. */
+    /** The request has more items than the configured limit. Split it. */
     public static final long TOO_MANY_ITEMS = -107;
 
     private OfferCode() {}
 
     /**
-     * Says a code in words.
+     * Returns the message for a code.
      *
-     * @param code returned by a call.
-     * @return one line that says what is wrong and what to do.
+     * @param code the return value of a request method.
+     * @return one line with the cause and the remedy.
      */
     public static String text(final long code) {
         if (code > 0) {
@@ -75,10 +79,10 @@ public final class OfferCode {
     }
 
     /**
-     * Whether the same call may succeed later.
+     * Returns whether the same call may succeed later.
      *
-     * @param code returned by a call.
-     * @return true for back pressure of all kinds.
+     * @param code the return value of a request method.
+     * @return true for back pressure of any kind, and while the client is connecting.
      */
     public static boolean isTransient(final long code) {
         return code == NOT_CONNECTED

@@ -4,12 +4,12 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 
 /**
- * Why the server does not take a client whose session is open.
+ * The server's refusal of a client after its session was opened, such as a refused registration.
  *
- * @param result   of the server.
- * @param reason   what stands behind it.
- * @param expected figure of the reason.
- * @param found    figure of the reason.
- * @param isFinal  whether the client has given up; else it tries again by itself.
+ * @param result the result code.
+ * @param reason the detailed reason.
+ * @param expected the limit or value that the server expected; its meaning depends on the reason.
+ * @param found the value that the server found; its meaning depends on the reason.
+ * @param isFinal true if the client has stopped; false if it retries automatically.
  */
 public record Refusal(ResultCode result, Reason reason, long expected, long found, boolean isFinal) {}

@@ -2,9 +2,15 @@ package io.stowage.client.keeper;
 
 import org.agrona.collections.Long2LongCounterMap;
 
-/** Counts in how many successive time windows each extent was accessed. It remembers only the extents of the last two windows. */
+/**
+ * Detects hot extents by counting the successive time windows in which each was accessed. It remembers only the extents
+ * accessed in the last two windows.
+ */
 final class AccessHistory {
-    /** An access pattern that is shorter than one window meets at most two. */
+    /**
+     * The number of successive windows that make an extent hot. A burst of accesses shorter than one window overlaps at
+     * most two.
+     */
     private static final int HOT_WINDOWS = 3;
 
     private final long windowNs;
@@ -16,7 +22,7 @@ final class AccessHistory {
         this.windowNs = windowNs;
     }
 
-    /** Returns true for the first access of a window if the extent is hot. */
+    /** Records an access. Returns true if the extent is hot and this is its first access in the current window. */
     boolean touch(final long extent, final long nowNs) {
         advance(nowNs);
         if (current.containsKey(extent)) {

@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What is to be looked at, and when. Each thing stands in it once, at the earliest time that was asked for. */
+/**
+ * A queue of items ordered by due time. An item that is added repeatedly is queued once, with the earliest of its due
+ * times.
+ */
 final class Agenda<T> {
     private record Entry<T>(long dueNs, long number, T thing) {}
 
@@ -28,7 +31,7 @@ final class Agenda<T> {
         byTime.add(entry);
     }
 
-    /** Takes out the thing that has been due longest; null if none is due. */
+    /** Removes and returns the item that has been due longest, or returns null if none is due. */
     @Nullable
     T next(final long nowNs) {
         if (byTime.isEmpty() || byTime.first().dueNs - nowNs > 0) {

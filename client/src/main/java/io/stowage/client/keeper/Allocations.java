@@ -22,16 +22,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Asks for the chunks of new extents, and goes on asking for as long as waiting helps. */
+/**
+ * Allocates new extents, from prefetched placements or by requests to the server, and retries after transient refusals.
+ */
 final class Allocations {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int WISHES_PER_POLL = 1_024;
     private static final long SOON_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** For so long a refusal is not believed that may pass, though the server cannot tell. */
+    /** How long to retry a refusal that may be transient although the server does not say so. */
     private static final long DOUBT_NS = TimeUnit.SECONDS.toNanos(30);
 
-    /** After so long without a grant, a placement in either tier is better than waiting. */
+    /**
+     * How long an allocation waits for a grant before it accepts a prefetched placement in either tier of its policy.
+     */
     private static final long OVERDUE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final class Wish {
@@ -42,10 +46,10 @@ final class Allocations {
         @Nullable
         Long doubtedSinceNs;
 
-        /** Whether the PERFORMANCE tier has just refused it, so that CAPACITY has its turn. */
+        /** Whether the PERFORMANCE tier has just refused this allocation, so that the CAPACITY tier is tried next. */
         boolean isFallingBack;
 
-        /** Whether waiting would help in the PERFORMANCE tier. */
+        /** Whether the PERFORMANCE tier's refusal was transient. */
         boolean mayWaitForFirst;
 
         boolean isOverdue;
@@ -60,7 +64,9 @@ final class Allocations {
                     isFallingBack || policy.performance() == null ? policy.capacity() : policy.performance());
         }
 
-        /** The kind of the tier that it is not asking for, if its policy has two. */
+        /**
+         * Returns the policy's kind for the tier that is not being requested, or null if the policy has only one kind.
+         */
         @Nullable
         ExtentKind otherKind() {
             return isFallingBack || policy.performance() == null ? policy.performance() : policy.capacity();
@@ -81,7 +87,10 @@ final class Allocations {
     private final Agenda<Wish> overdue = new Agenda<>();
     private final Map<Long, Wish> asked = new HashMap<>();
 
-    /** What follows from a reply waits for the end of the poll: the application's code may call the keeper. */
+    /**
+     * Completions of failed futures. They are deferred to the keeper's poll, because the application's callbacks may
+     * call the keeper.
+     */
     private final List<Runnable> answers = new ArrayList<>();
 
     private @Nullable StowageException stopped;
@@ -90,7 +99,7 @@ final class Allocations {
     /** When the server last granted or refused an item. */
     private @Nullable Long repliedAtNs;
 
-    /** When a reply was last found lost. */
+    /** When the loss of a reply was last detected; null if never. */
     private @Nullable Long lostAtNs;
 
     Allocations(final Parts parts, final Prefetcher prefetcher) {
@@ -125,7 +134,10 @@ final class Allocations {
         return wish.result;
     }
 
-    /** Ends the wish, unless the stock is empty or the save is in doubt. */
+    /**
+     * Tries to serve an allocation with a prefetched placement. Returns true if its future was completed or failed, and
+     * false if the stock is empty or the outcome of the save is unknown.
+     */
     private boolean takeFromStock(final Wish wish) {
         try {
             Extent extent = prefetcher.take(wish.id, wish.kind(), wish.policy);
@@ -150,7 +162,7 @@ final class Allocations {
         return true;
     }
 
-    /** False also if the table cannot answer. */
+    /** Returns true if the table has no extent with this id, and false if it has one or cannot be read. */
     private boolean isNew(final long id) {
         try {
             return books.extent(id) == null;
@@ -159,7 +171,7 @@ final class Allocations {
         }
     }
 
-    /** The extent is deleted before it has begun. */
+    /** Cancels the pending allocation of an extent, if there is one. */
     void cancel(final long id) {
         final Wish wish = wishes.remove(id);
         if (wish != null) {
@@ -167,7 +179,7 @@ final class Allocations {
         }
     }
 
-    /** Nothing will be answered any more. */
+    /** Fails all pending and future allocations with the given exception. */
     void stop(final StowageException why) {
         stopped = why;
         List.copyOf(wishes.values()).forEach(wish -> fail(wish, why));
@@ -200,7 +212,10 @@ final class Allocations {
         return work;
     }
 
-    /** Also serves those whose request is in flight. A grant that arrives later is released. */
+    /**
+     * Serves overdue allocations from stock, including those with a request in flight, whose late grant is then
+     * released. Returns the work done.
+     */
     private int serveOverdue() {
         int work = 0;
         for (Wish wish; work < WISHES_PER_POLL / 2 && (wish = overdue.next(nowNs)) != null; work++) {
@@ -230,7 +245,7 @@ final class Allocations {
         return now.size();
     }
 
-    /** Not before the application can look up where its chunks are. */
+    /** Completes an allocation's future, or postpones that until the addresses of all its chunks are known. */
     private void complete(final Wish wish, final Extent extent) {
         if (extent.currentChunks().stream().allMatch(chunks::require)) {
             wishes.remove(wish.id, wish);
@@ -240,12 +255,12 @@ final class Allocations {
         }
     }
 
-    /** Starts a request for one extent. */
+    /** Resets the request and fills it in for one extent. */
     static ReserveRequest describe(final ReserveRequest request, final ExtentKind kind, final Purpose purpose) {
         return describe(request, kind, purpose, 1);
     }
 
-    /** Starts a request for new extents. Their node and zone must be known to the server. */
+    /** Resets the request and fills it in for new extents. The policy's node and zone must be known to the server. */
     static ReserveRequest describeNew(
             final ReserveRequest request, final ExtentKind kind, final ExtentPolicy policy, final int extents) {
         return describe(request, kind, Purpose.NEW, extents)
@@ -280,7 +295,7 @@ final class Allocations {
             final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
         repliedAtNs = nowNs;
         final Wish wish = asked.remove(correlationId);
-        // An overdue one may have been served from stock, with a save whose outcome was not known.
+        // An overdue allocation may have been served from stock, with a save whose outcome was unknown.
         if (wish == null || wish.result.isDone() || (wish.isOverdue && !isNew(wish.id))) {
             askAgain(wish, 0);
             return ReserveAction.ABANDON;
@@ -289,7 +304,7 @@ final class Allocations {
         if (item.result() != ResultCode.OK) {
             final boolean waits = prefetcher.makesSpace(wish.kind(), item.reason()) || isWorthWaiting(wish, item);
             if (waits) {
-                // It frees what thin extents do not use.
+                // A space report frees the reserved space that thin extents do not use.
                 reports.want();
             }
             if (wish.mayFallBack() && (item.result() == ResultCode.NO_SPACE || item.result() == ResultCode.NO_DOMAIN)) {
@@ -315,7 +330,10 @@ final class Allocations {
         return ReserveAction.ACCEPT;
     }
 
-    /** A server of 0.2 tells no reason, and none knows which of its grants got lost on the way: a report frees those. */
+    /**
+     * Returns whether to retry a refused allocation. Two ambiguous cases are retried for a limited time: a 0.2 server
+     * gives no reason, and a grant whose reply was lost holds space until the next report.
+     */
     private boolean isWorthWaiting(final Wish wish, final AllocatedItem item) {
         final boolean isTold = item.reason() != Reason.NONE;
         if (isTold && item.waitingHelps()) {
@@ -347,7 +365,7 @@ final class Allocations {
         }
     }
 
-    /** What the first try may have reserved is free after the next report. */
+    /** Retries an allocation whose reply was lost. The next space report frees whatever the first attempt reserved. */
     void onUnknown(final long correlationId) {
         final Wish wish = asked.remove(correlationId);
         if (wish != null) {

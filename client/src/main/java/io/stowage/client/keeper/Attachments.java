@@ -6,19 +6,21 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks since when each extent is attached to its node, and sums the replicas that are there. It passes node and zone on to the extent index, from which the moves
- * are picked.
+ * Tracks how long each extent has been attached to its node, and totals the local replicas. It passes the node and zone
+ * to the extent index, from which moves are picked.
  *
- * <p>Until the replicas may follow a volume, those on its former node still count as local. Otherwise balance would spread them during the delay, and the volume
- * would be copied twice.
+ * <p>During the attachment delay, replicas on a volume's former node still count as local. Otherwise balancing would
+ * move them away, and the volume would be copied twice.
  */
 final class Attachments {
     /**
-     * @param node        0 if the volume has just been detached.
-     * @param sinceNs     when the keeper first saw the node in the policy.
-     * @param localChunk  the chunk with a replica on that node; 0: none.
-     * @param formerNode  the node that the volume has just left; 0: none.
-     * @param formerChunk the chunk with a replica there; 0: none.
+     * The current and the previous node of one extent's volume.
+     *
+     * @param node the attached node; 0 if the volume has just been detached.
+     * @param sinceNs when the keeper first saw that node in the policy.
+     * @param localChunk the chunk with a replica on that node, or 0.
+     * @param formerNode the node that the volume has just left, or 0.
+     * @param formerChunk the chunk with a replica on the former node, or 0.
      */
     private record Attachment(
             int node, long sinceNs, ExtentKind kind, int localChunk, int formerNode, int formerChunk) {}
@@ -26,7 +28,7 @@ final class Attachments {
     private final Parts parts;
     private final Long2ObjectHashMap<Attachment> byExtent = new Long2ObjectHashMap<>();
 
-    /** By chunk and space class. */
+    /** The nominal bytes of local replicas, by chunk and space class. */
     private final Long2LongCounterMap localBytes = new Long2LongCounterMap(0);
 
     private long attached;
@@ -36,7 +38,10 @@ final class Attachments {
         this.parts = parts;
     }
 
-    /** An extent or its policy may have changed; null if it was deleted. */
+    /**
+     * Updates an extent's attachment after a possible change of the extent or its policy. {@code extent} is null if it
+     * was deleted.
+     */
     void review(final long id, final @Nullable Extent extent, final ExtentPolicy policy, final long nowNs) {
         final int node = policy.attachedNode();
         final Attachment was = byExtent.get(id);
@@ -65,7 +70,10 @@ final class Attachments {
         }
     }
 
-    /** It counts for a scan longer than the delay, so that the server has learnt of the waiting moves, to which balance yields. */
+    /**
+     * Returns the previous node whose replicas still count as local, or 0. They count for the attachment delay plus one
+     * policy scan, so that the server first learns of the waiting locality moves, to which balancing yields.
+     */
     private int formerNode(final @Nullable Attachment was, final int node, final long attachedNs) {
         final KeeperSettings settings = parts.settings();
         if (was == null || attachedNs - settings.attachmentDelayNs >= settings.policyScanIntervalNs) {
@@ -79,12 +87,12 @@ final class Attachments {
         return localBytes.get(Hashing.compoundKey(chunk, spaceClass));
     }
 
-    /** Replicated extents whose policy names a node. */
+    /** Returns the number of replicated extents whose policy names a node. */
     long attached() {
         return attached;
     }
 
-    /** Those with a replica there. */
+    /** Returns the number of extents with a replica on their attached node. */
     long local() {
         return local;
     }

@@ -16,7 +16,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the application's table and the ledger together. The table goes first: what it cannot save has not happened, and a restart counts from it alone.
+ * Keeps the application's extent table, the space ledger and the keeper's indexes consistent. The table is written
+ * first: a change that it cannot save is not applied, and a restart rebuilds everything else from it.
  */
 final class Books {
     private static final int LEDGER_ROWS = 4_096;
@@ -25,8 +26,8 @@ final class Books {
     private final ExtentLedger ledger = new ExtentLedger(LEDGER_ROWS);
 
     /**
-     * For each space version that no report covers yet, the extents that got a segment under it. An extent counts under its newest: dropping an older segment
-     * under that counts later, never too early.
+     * For each space version that no report covers yet, the extents that got a segment under it. Segments are released
+     * under their extent's newest version, which may free an older segment's space late, but never early.
      */
     private final NavigableMap<Long, IdSet> unreported = new TreeMap<>();
 
@@ -44,7 +45,8 @@ final class Books {
         this.table = table;
         for (final Extent extent : extents) {
             count(extent, 1);
-            // Before the first census, which would take an extent in its preferred zone for poorly spread.
+            // Set the zone before the first spread count, which would otherwise rate an extent in its preferred zone as
+            // poorly spread.
             extentIndex.attach(extent.id(), 0, table.policyOrNone(extent).preferredZone(), false);
             for (final Segment segment : extent.segments()) {
                 ledger.preload(
@@ -58,7 +60,7 @@ final class Books {
         }
     }
 
-    /** Sets who gets the id of each extent that is added, changed or removed. */
+    /** Sets the listener that receives the id of each added, changed or removed extent. */
     void listen(final LongConsumer changes) {
         listener = changes;
     }
@@ -92,7 +94,7 @@ final class Books {
         return table.extent(id);
     }
 
-    /** A bit for each number of segments that an extent has. */
+    /** Returns a mask in which bit n is set if some extent has n segments. */
     long widths() {
         long widths = 0;
         for (int width = 1; width < extentsByWidth.length; width++) {
@@ -101,19 +103,24 @@ final class Books {
         return widths;
     }
 
-    /** Stale segments, by the ids of their chunks. */
+    /** Returns the number of stale segments by chunk id. */
     Map<Integer, Long> stale() {
         return staleByChunk;
     }
 
-    /** The ledger takes it when the caller accepts the reply. */
+    /**
+     * Saves and indexes a new extent. Its space enters the ledger separately, when the caller accepts the server's
+     * grant.
+     */
     void add(final Extent extent, final long version) throws IOException {
         table.insert(extent, undoInsert);
         noteVersion(extent.id(), version);
         count(extent, 1);
     }
 
-    /** An extent whose segments were in stock. */
+    /**
+     * Saves a new extent that uses a prefetched placement, and moves its space from prefetched to used in the ledger.
+     */
     void addPrefetched(final Extent extent) throws IOException {
         add(extent, ledger.version());
         for (final Segment segment : extent.segments()) {
@@ -122,12 +129,18 @@ final class Books {
         }
     }
 
-    /** A stale segment keeps its space: it is renewed there, if it can be. */
+    /**
+     * Marks an extent's segment on a chunk as stale. The segment keeps its space, because it is refreshed in place if
+     * possible.
+     */
     void markStale(final Extent extent, final int chunk) throws IOException {
         change(extent, extent.with(extent.indexOf(chunk), new Segment(chunk, true)), _ -> {});
     }
 
-    /** A copy takes the place of a segment, and its reposition ends. */
+    /**
+     * Saves an extent with one segment replaced by its finished copy. Once that is stored, releases the old segment's
+     * space and ends the reposition.
+     */
     void replace(
             final ExtentProtocol protocol,
             final Extent extent,
@@ -149,9 +162,10 @@ final class Books {
     }
 
     /**
-     * An extent gets another kind.
+     * Saves a converted extent and, once that is stored, releases the space of its old layout.
      *
-     * @param version under which the ledger has counted the new segments; 0 if the old ones have only become thin.
+     * @param version the space version under which the ledger counts the new segments; 0 if the old ones have only
+     *     become thin.
      */
     void convert(
             final ExtentProtocol protocol,
@@ -182,7 +196,7 @@ final class Books {
         }
     }
 
-    /** Whether a report is known to cover all segments of an extent. */
+    /** Returns whether a space report is known to cover all segments of an extent. */
     boolean isReported(final long id) {
         return version(id) == 0;
     }
@@ -226,7 +240,10 @@ final class Books {
         }
     }
 
-    /** Spread reports and stop checks must hold whichever of the two the table has. */
+    /**
+     * Indexes as current only the segments that are current both before and after a save in doubt, so that spread
+     * reports and stop checks hold for either outcome. Does nothing if those segments are too few to read the extent.
+     */
     private void indexCommonSegments(final Extent before, final Extent after) {
         final Extent common = new Extent(
                 before.id(),

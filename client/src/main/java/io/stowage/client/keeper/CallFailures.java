@@ -9,23 +9,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the calls to the application that keep failing or hang. */
+/** Detects calls to the application that keep failing or hang, for health findings. */
 final class CallFailures {
     private static final int MIN_FAILURES = 3;
 
-    /** Longer than it takes to notice that a daemon is dead, which is a finding of its own. */
+    /**
+     * How long a call must keep failing to be reported. This leaves time to detect a dead daemon, which is a separate
+     * finding.
+     */
     private static final long MIN_FAILING_NS = TimeUnit.SECONDS.toNanos(15);
 
-    /** A call that is not retried for so long is no longer needed. */
+    /** Failures are forgotten if the call is not retried for this long. */
     private static final long EXPIRY_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Balance and spread repair retry a copy far less often. */
+    /** The expiry for failed copies, which balancing and spread repair retry far less often. */
     private static final long COPY_EXPIRY_NS = TimeUnit.MINUTES.toNanos(5);
 
     private static final long HUNG_NS = TimeUnit.MINUTES.toNanos(5);
     private static final int MAX_SERIES = 1_024;
 
-    /** @param subject the id of an extent or chunk. */
+    /**
+     * Identifies a call to the application across its retries.
+     *
+     * @param subject the id of the extent or chunk that the call is for.
+     */
     record Call(ApplicationCall kind, long subject) {
         static final Call NONE = new Call(ApplicationCall.NONE, 0);
     }
@@ -39,7 +46,7 @@ final class CallFailures {
         }
     }
 
-    /** By {@link Call} or by its kind, oldest first. */
+    /** Consecutive failures, keyed by {@link Call} or by its kind, oldest first. */
     private final Map<Object, Series> series = new LinkedHashMap<>();
 
     private final Set<Pending> pending = new LinkedHashSet<>();

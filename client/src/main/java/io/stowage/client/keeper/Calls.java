@@ -16,7 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
 
-/** Calls to the application's {@link Disks}, listeners and error handler. Futures complete on any thread; their results are handled on the polling thread. */
+/**
+ * Makes the calls to the application's {@link Disks}, listeners and error handler. Futures complete on any thread;
+ * their results are handled on the polling thread.
+ */
 final class Calls {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int THROTTLED_PER_SECOND = 16;
@@ -39,7 +42,10 @@ final class Calls {
         return failures;
     }
 
-    /** Exactly one of the two callbacks follows. A failure also goes to the error handler, as "cannot {@code what}". */
+    /**
+     * Starts an asynchronous call. When it ends, a poll runs exactly one of the two callbacks. A failure also goes to
+     * the error handler, as "cannot {@code what}".
+     */
     <T> void start(
             final ApplicationCall kind,
             final long subject,
@@ -69,7 +75,10 @@ final class Calls {
         ended.add(call);
     }
 
-    /** Calls a listener. If that throws, the event is repeated until it is delivered, or replaced by a newer one of its subject. */
+    /**
+     * Calls a listener. If it throws, the event is retried every second until it is delivered or replaced by a newer
+     * one of the same kind and subject.
+     */
     void deliver(final ApplicationCall kind, final long subject, final Runnable event) {
         final Call call = new Call(kind, subject);
         try {
@@ -85,7 +94,10 @@ final class Calls {
         }
     }
 
-    /** For calls that may fail for every extent or chunk at once. */
+    /**
+     * Queues a failure for the error handler, or drops it if the rate limit is reached. Used for calls that may fail
+     * for every extent or chunk at once.
+     */
     void reportThrottled(final String what, final Throwable failure) {
         if (throttled < THROTTLED_PER_SECOND) {
             throttled++;
@@ -105,7 +117,10 @@ final class Calls {
         unreported.add(problem);
     }
 
-    /** The last step of a poll, so that an error handler which throws interrupts nothing. */
+    /**
+     * Passes the queued errors to the error handler. This is the last step of a poll, so a handler that throws
+     * interrupts no other work.
+     */
     void reportErrors() {
         for (int i = unreported.size(); i > 0 && !unreported.isEmpty(); i--) {
             errors.onError(unreported.remove());

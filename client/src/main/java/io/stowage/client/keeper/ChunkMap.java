@@ -19,11 +19,11 @@ import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** All chunks with their addresses and states, as the {@link ChunkListing} of the keeper's session has them. */
+/** Caches the address, location and state of every chunk, from the {@link ChunkListing} of the keeper's session. */
 final class ChunkMap implements ChunkListing.Listener {
     private final Int2ObjectHashMap<Chunk> chunks = new Int2ObjectHashMap<>();
 
-    /** A daemon that restarts before it counts as silent changes nothing else. */
+    /** Each chunk's incarnation, which is the only sign of a daemon that restarted before its session timed out. */
     private final Long2LongHashMap incarnations = new Long2LongHashMap(-1);
 
     private final Int2ObjectHashMap<Location> locations = new Int2ObjectHashMap<>();
@@ -34,7 +34,7 @@ final class ChunkMap implements ChunkListing.Listener {
     /** By chunk, a bit for each tier in which it has capacity; none while a stop check covers its node. */
     private final Int2IntHashMap tiers = new Int2IntHashMap(-1);
 
-    /** Those bits of each chunk that takes new segments. */
+    /** By chunk, a bit for each tier in which it currently accepts new segments. */
     private final Int2IntCounterMap openTiers = new Int2IntCounterMap(0);
 
     private boolean isAnyClosed;
@@ -49,12 +49,18 @@ final class ChunkMap implements ChunkListing.Listener {
         source.subscribe(this);
     }
 
-    /** The server's hints follow from the states of the chunks. Deriving them from these also gives those that were sent while there was no session. */
+    /**
+     * Sets the listener for lease hints. They are derived from the chunk states, as on the server, so hints sent while
+     * there was no session are not missed.
+     */
     void hintLeases(final LeaseHintListener listener) {
         leaseHints = listener;
     }
 
-    /** The server's rule: a chunk that takes no new segments should own no leases. True for an unknown chunk. */
+    /**
+     * Returns whether a chunk may own leases by the server's rule: it must be healthy, in use and not isolated. Returns
+     * true for an unknown chunk.
+     */
     boolean mayOwnLeases(final int id) {
         final Chunk chunk = chunks.get(id);
         return chunk == null
@@ -63,12 +69,15 @@ final class ChunkMap implements ChunkListing.Listener {
                         && chunk.isolation() == Isolation.NONE);
     }
 
-    /** Sets what runs after a listing or event by which a chunk is no longer {@link #isOpen open}, before the protocol acts on that. */
+    /**
+     * Sets the listener that runs when a listing or event shows that a chunk is no longer {@link #isOpen open}. It runs
+     * before the protocol acts on the change.
+     */
     void listen(final Runnable listener) {
         closeListener = listener;
     }
 
-    /** Whether a chunk takes new segments, and is not about to stop. */
+    /** Returns whether a chunk accepts new segments in a tier, and no stop check covers its node. */
     boolean isOpen(final int id, final Tier tier) {
         return (openTiers.get(id) & (1 << tier.value())) != 0;
     }
@@ -88,7 +97,7 @@ final class ChunkMap implements ChunkListing.Listener {
         return location != null && location.node() == node;
     }
 
-    /** 0 if none of its chunks is known. */
+    /** Returns the pool id of an extent's chunks, or 0 if none of them is known. */
     int poolOf(final Extent extent) {
         for (final Segment segment : extent.segments()) {
             final Location location = locations.get(segment.chunk());
@@ -99,7 +108,10 @@ final class ChunkMap implements ChunkListing.Listener {
         return 0;
     }
 
-    /** Leaves out a node or zone that has no chunk: the server would refuse an unknown one, and a preference must not hold up a rebuild. */
+    /**
+     * Returns the policy without its node or zone if that has no known chunk. The server would refuse an unknown one,
+     * and a preference must not block a rebuild.
+     */
     ExtentPolicy withKnownLocations(final ExtentPolicy policy) {
         final int node = chunksByNode.containsKey(policy.attachedNode()) ? policy.attachedNode() : 0;
         final int zone = chunksByZone.containsKey(policy.preferredZone()) ? policy.preferredZone() : 0;
@@ -112,18 +124,21 @@ final class ChunkMap implements ChunkListing.Listener {
         return List.copyOf(chunks.values());
     }
 
-    /** Whether all chunks were read over this session. Before that, one that is not here may well exist. */
+    /**
+     * Returns whether the full chunk list has been read in this session. Until then, a chunk that is missing from this
+     * map may still exist.
+     */
     boolean isKnown() {
         return isKnown;
     }
 
-    /** True also for a chunk that the server no longer knows. */
+    /** Returns whether a chunk is lost, removed or unknown. */
     boolean isLost(final int id) {
         final Chunk chunk = chunks.get(id);
         return chunk == null || chunk.isLost();
     }
 
-    /** The chunks from which an extent's current segments can be read. */
+    /** Returns the ids of the chunks from which an extent's current segments can be read. */
     List<Integer> readable(final Extent extent) {
         return extent.currentChunks().stream()
                 .filter(id -> isAlive(id) && !isLost(id))
@@ -135,7 +150,9 @@ final class ChunkMap implements ChunkListing.Listener {
         return chunk != null && chunk.isAlive();
     }
 
-    /** Whether the map has a chunk that the server has just named; if not, it is read anew. */
+    /**
+     * Returns whether this map contains a chunk that the server has just named. If not, requests the chunk list again.
+     */
     boolean require(final int id) {
         final boolean isThere = chunks.containsKey(id);
         if (!isThere && listing != null && !listing.isReading()) {
@@ -144,7 +161,10 @@ final class ChunkMap implements ChunkListing.Listener {
         return isThere;
     }
 
-    /** Takes out the id of a chunk that came, went, restarted, or changed its state or address; 0 if there is none. */
+    /**
+     * Dequeues the id of a chunk that was added or removed, has restarted, or has changed its state or address. Returns
+     * 0 if there is none.
+     */
     int nextChanged() {
         if (changed.isEmpty()) {
             return 0;
@@ -158,12 +178,12 @@ final class ChunkMap implements ChunkListing.Listener {
         return incarnations.get(id);
     }
 
-    /** Whether {@link #nextChanged} has yet to return a chunk. */
+    /** Returns whether a chunk has a change that {@link #nextChanged} has not returned yet. */
     boolean isChanged(final int id) {
         return changed.contains(id);
     }
 
-    /** Events may have been missed. */
+    /** Marks the map as incomplete until the next listing, because events may have been missed between sessions. */
     void onNewSession() {
         isKnown = false;
     }

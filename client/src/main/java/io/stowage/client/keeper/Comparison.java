@@ -10,13 +10,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One comparison of a disk with the table, in steps of bounded work: it reads what the table expects, asks for the listing, checks that, and marks what is missing.
+ * Compares one disk with the extent table, in steps of bounded work. It reads the expected segments from the table,
+ * lists the disk, queues orphaned segments for deletion, and marks missing ones as stale.
  *
- * <p>Table and disk change meanwhile. So a segment counts as missing only if it was current in the same tier both before and after the listing, and is judged by
- * the generation of before.
+ * <p>Table and disk change meanwhile. A segment therefore counts as missing only if it was current in the same tier
+ * both before and after the listing, and it is compared with the generation from before the listing.
  */
 final class Comparison {
-    /** A durable save costs as much as many lookups. */
+    /** The cost of one durable save, in table lookups. */
     private static final int SAVE_WORK = 16;
 
     private enum Phase {
@@ -28,7 +29,10 @@ final class Comparison {
         FAILED
     }
 
-    /** Sorted ids, and the extents as they were. An extent is null if no segment of it is expected, or once that was found. */
+    /**
+     * A page of sorted extent ids, with their table entries from before the listing. An entry is null if no segment is
+     * expected on the disk, or once it has been found.
+     */
     private static final class Expected {
         private final long[] ids;
         private final @Nullable Extent[] extents;
@@ -45,7 +49,7 @@ final class Comparison {
     private final Chunk chunk;
     private final ExtentsByChunk.Walk walk;
 
-    /** By their first ids. */
+    /** The pages of expected extents, keyed by their first id. */
     private final NavigableMap<Long, Expected> expected = new TreeMap<>();
 
     private Phase phase = Phase.READ_TABLE;
@@ -67,7 +71,7 @@ final class Comparison {
         return phase == Phase.DONE;
     }
 
-    /** The disk could not be listed. */
+    /** Returns whether listing the disk has failed. */
     boolean hasFailed() {
         return phase == Phase.FAILED;
     }
@@ -80,12 +84,12 @@ final class Comparison {
         return unknown;
     }
 
-    /** Whether the table has answered all lookups and saved all marks. */
+    /** Returns whether all table lookups and all saves of stale marks have succeeded. */
     boolean isComplete() {
         return isComplete;
     }
 
-    /** Returns the work done, in lookups; 0 if there is nothing to do now. */
+    /** Performs the next step. Returns the work done, in table lookups; 0 if there is nothing to do now. */
     int step(final long nowNs) {
         try {
             return switch (phase) {
@@ -95,7 +99,7 @@ final class Comparison {
                 case AWAIT_LISTING, DONE, FAILED -> 0;
             };
         } catch (final TableUnavailableException _) {
-            // Only one segment is skipped, so an unreadable extent does not hide what the others lack.
+            // Skip only this segment, so that one unreadable extent does not hide other missing segments.
             isComplete = false;
             return SAVE_WORK;
         }
@@ -200,7 +204,7 @@ final class Comparison {
             return;
         }
         if (extent.currentChunks().size() <= extent.kind().needed()) {
-            // The table keeps it: a disk that was only not mounted may yet come back with it.
+            // The extent cannot spare the segment, so it stays current: the disk may only be unmounted.
             lost++;
             return;
         }

@@ -10,20 +10,24 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Compares what stands on each disk with the table: at the start, when a chunk comes back or is in doubt, and regularly. It costs one listing a chunk, and reads no data.
+ * Schedules the comparison of each disk with the extent table: at startup, when a chunk changes or its I/O fails, and
+ * periodically. A comparison lists the chunk's segments and reads no data.
  */
 final class Comparisons {
     private static final int AT_ONCE = 4;
 
-    /** In lookups of the table. */
+    /** The work limit of one poll, in table lookups. */
     private static final int WORK_PER_POLL = 1_024;
 
-    /** Doubts come in bursts: a dead disk fails every write. */
+    /** The delay before a suspect disk is compared. It merges bursts of errors: a dead disk fails every write. */
     private static final long DOUBT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long AFTER_FAILURE_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /** An operator who puts it right wants to see the finding go. */
+    /**
+     * The shorter interval for a disk with lost or unknown segments, so that the finding clears soon after an operator
+     * fixes the cause.
+     */
     private static final long AFTER_FINDING_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Parts parts;
@@ -32,7 +36,7 @@ final class Comparisons {
     private final Agenda<Integer> due = new Agenda<>();
     private final Map<Integer, Comparison> running = new LinkedHashMap<>();
 
-    /** Chunks that nothing has put in doubt since their last listing began. */
+    /** Chunks that have neither changed nor become suspect since their last comparison began. */
     private final Set<Integer> undoubted = new HashSet<>();
 
     private final Set<Integer> compared = new HashSet<>();
@@ -45,7 +49,7 @@ final class Comparisons {
         intervalNs = parts.settings().compareIntervalNs;
     }
 
-    /** A chunk is new, back, restarted or gone. */
+    /** Marks a chunk as unverified and schedules its comparison for the given time. */
     void onChanged(final int chunk, final long atNs) {
         undoubted.remove(chunk);
         compared.remove(chunk);
@@ -56,17 +60,20 @@ final class Comparisons {
         onChanged(chunk, atNs + DOUBT_NS);
     }
 
-    /** Whether the disk had all that the table counts on, and nothing has put it in doubt since. */
+    /**
+     * Returns whether a comparison has completed without finding lost segments since the chunk last changed or became
+     * suspect.
+     */
     boolean isCompared(final int chunk) {
         return compared.contains(chunk);
     }
 
-    /** Segments that are gone from their disks, and of whose extents too little is left; by chunk. */
+    /** Returns, by chunk id, the number of missing segments whose extents have too few others to rebuild them. */
     Map<Integer, Long> lost() {
         return lostByChunk;
     }
 
-    /** Segments for which the table cannot account; by chunk. */
+    /** Returns, by chunk id, the number of segments on the disk that the table cannot account for. */
     Map<Integer, Long> unknown() {
         return unknownByChunk;
     }
@@ -112,7 +119,10 @@ final class Comparisons {
         due.add(chunk, nowNs + (result.isComplete() ? pauseNs : AFTER_FAILURE_NS));
     }
 
-    /** A little less than the interval, and not the same for all chunks, so that their turns drift apart. */
+    /**
+     * Returns the comparison interval shortened by up to a quarter, depending on the chunk id, so that the chunks are
+     * not all compared at once.
+     */
     private long spread(final int chunk) {
         return intervalNs - intervalNs / 256 * Math.floorMod(chunk * 37, 64);
     }

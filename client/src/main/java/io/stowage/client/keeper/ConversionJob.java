@@ -23,12 +23,12 @@ final class ConversionJob {
     State state = State.WAITING;
     ConversionSlots.@Nullable Slot slot;
 
-    /** Under which the ledger counts the destinations; 0: it does not. */
+    /** The space version under which the ledger counts the destinations; 0 if it does not count them. */
     long version;
 
     int preferredZone;
 
-    /** Since when it has found the elevation quota at zero. */
+    /** When this job began to find the elevation quota at zero; null if it has not. */
     @Nullable
     Long noQuotaSinceNs;
 
@@ -43,7 +43,10 @@ final class ConversionJob {
         this.plan = plan;
     }
 
-    /** The chunk with the slot comes first. It may be unreadable, so after each failure the next one does. */
+    /**
+     * Returns the readable chunks in order of preference, starting with the one that holds the slot. Reads from it may
+     * fail, so the order rotates by one with each failure.
+     */
     List<Integer> sources(final List<Integer> readable, final int failures) {
         final List<Integer> ids = new ArrayList<>(readable);
         final int owner = slot == null ? 0 : Math.max(0, ids.indexOf(slot.chunk()));
@@ -55,14 +58,21 @@ final class ConversionJob {
         return destinations.stream().map(chunks::incarnation).toList();
     }
 
-    /** The comparison that follows a restart has not looked for the new segments. A node in maintenance may have been cleared to stop because of the old ones. */
+    /**
+     * Returns whether all destinations are alive, not in maintenance and not restarted since the conversion began;
+     * always true for a conversion in place. The disk comparison after a restart did not check the new segments, and a
+     * node in maintenance may have been cleared to stop on the basis of the old layout.
+     */
     boolean areDestinationsSound(final ExtentProtocol protocol, final ChunkMap chunks) {
         return plan.isInPlace()
                 || (currentIncarnations(chunks).equals(incarnations)
                         && destinations.stream().allMatch(id -> chunks.isAlive(id) && !protocol.isInMaintenance(id)));
     }
 
-    /** Cancels a running conversion that would be discarded, or holds up a rebuild. One that is a repair itself goes on while it has the sources that it reads. */
+    /**
+     * Cancels the running conversion if its result would be discarded or it delays a rebuild, and returns whether it
+     * did. A conversion that is itself a repair tolerates the loss of sources that it does not read.
+     */
     boolean cancelIfObsolete(final ExtentProtocol protocol, final ChunkMap chunks) {
         final Conversion running = Objects.requireNonNull(conversion);
         final boolean hasLostSource = running.sources().stream()

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param pool     the pool of their chunks, in which the extent stays.
  */
 record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> segments, ExtentKind target, int pool) {
-    /** Most urgent first. */
+    /** The reason for a conversion, most urgent first. */
     enum Cause {
         /** A missing segment has no destination in the extent's tier. */
         REBUILD,
-        /** A segment on a draining chunk has none. */
+        /** A segment on a draining chunk has no destination in the extent's tier. */
         DRAIN,
         /** The policy does not allow the present kind. */
         POLICY,
@@ -30,13 +30,16 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
         USAGE
     }
 
-    /** Each has a queue of its own, so that one without quota or space holds up no other. */
+    /**
+     * The key of a conversion queue. Each combination of cause and step has its own queue, so that one without quota or
+     * space blocks no other.
+     */
     record Lane(Cause cause, Step step) {
         static final List<Lane> ALL = Arrays.stream(Cause.values())
                 .flatMap(cause -> Arrays.stream(Step.values()).map(step -> new Lane(cause, step)))
                 .toList();
 
-        /** These take their turns in the order of last use. */
+        /** Sinks caused by idleness or a full tier. The least recently used extent goes first. */
         static final Lane IDLE_SINKS = new Lane(Cause.USAGE, Step.SINK);
     }
 
@@ -50,10 +53,10 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
         /** Makes the segments thin in place. */
         THIN(null, null);
 
-        /** The quota from which it takes a slot, if any. */
+        /** The quota from which this step takes a slot; null if it needs none. */
         final @Nullable CommandKind quota;
 
-        /** Under which it reserves space, if it does. */
+        /** The purpose of this step's space reservation; null if it reserves nothing. */
         final @Nullable Purpose purpose;
 
         Step(final @Nullable CommandKind quota, final @Nullable Purpose purpose) {
@@ -63,10 +66,10 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
     }
 
     /**
-     * Null if the extent is as its policy wants it.
+     * Returns the conversion that an extent needs, or null if it needs none.
      *
      * @param isDue whether the extent should change its tier, if the policy allows both.
-     * @param blocked the repair for which the extent's tier has no destination, if any.
+     * @param blocked the repair for which the extent's tier has no destination, or null.
      */
     static @Nullable ConversionPlan of(
             final Extent extent,
@@ -110,7 +113,10 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
                 pool);
     }
 
-    /** A rebuild must not end with less redundancy than the degraded extent still has. */
+    /**
+     * Returns whether converting to the other kind may replace a blocked repair. That is always so for a move, but a
+     * rebuild must not end with less redundancy than the degraded extent still has.
+     */
     private static boolean helps(final RepairPlan blocked, final ExtentKind other) {
         return blocked.isMove() || other.segments() - other.needed() >= blocked.redundancyLeft();
     }

@@ -10,36 +10,44 @@ import org.agrona.collections.Int2IntCounterMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a conversion that failed or was refused is tried again, and counts the refused ones. A refusal of space pauses all conversions that ask for the same,
- * so a full tier costs a few requests however many extents wait.
+ * Decides when a failed or refused conversion is retried, and counts the refused ones. A refusal of space delays all
+ * conversions with the same lane, target kind and pool, so a full tier costs only a few requests however many extents
+ * wait.
  */
 final class ConversionRetries {
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(8);
 
-    /** A refusal in place concerns only the extent's own chunks, so each extent has to ask for itself. */
+    /**
+     * The maximum backoff for conversions in place. It is longer because their refusals concern only one extent's
+     * chunks, so each extent sends its own requests.
+     */
     private static final long LONGEST_PAUSE_IN_PLACE_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** What is not tried again for so long after its pause is no longer wanted. */
+    /** A conversion that is not retried within this time after its backoff is forgotten. */
     private static final long FORGOTTEN_NS = TimeUnit.SECONDS.toNanos(30);
 
     private static final int FORGOTTEN_PER_POLL = 256;
     private static final int FAILURES_TO_REPORT = 5;
 
-    /** A refusal that should pass by itself counts only if it is repeated so often. */
+    /** A transient refusal is reported only after this many in a row. */
     private static final int PASSING_REFUSALS = 6;
 
-    /** @param avoided a chunk that the next reservation excludes; 0: none. */
+    /**
+     * The retry state after consecutive failures or refusals.
+     *
+     * @param avoided a chunk that the next reservation excludes, or 0.
+     */
     private record Pause(int tries, long untilNs, PolicyObstacle obstacle, int avoided) {}
 
     private record Demand(ConversionPlan.Lane lane, ExtentKind target, int pool) {}
 
-    /** Where a refused extent is counted. */
+    /** Identifies the counter that includes a refused extent. */
     private record Refused(Int2IntCounterMap counters, int key) {}
 
     private static final Pause NONE = new Pause(0, 0, PolicyObstacle.NONE, 0);
 
-    /** By extent id or by {@link Demand}. */
+    /** The backoffs, keyed by extent id or by {@link Demand}. */
     private final Map<Object, Pause> pauses = new HashMap<>();
 
     private final Agenda<Object> pauseExpiries = new Agenda<>();
@@ -52,7 +60,9 @@ final class ConversionRetries {
     /** The last destinations of each extent whose conversions keep failing. */
     private final Map<Object, List<Integer>> failing = new HashMap<>();
 
-    /** Whether a conversion may be tried now. One that a refusal holds up is counted as refused. */
+    /**
+     * Returns whether a conversion may be tried now. If the backoff after a refusal delays it, counts it as refused.
+     */
     boolean admit(final long extent, final ConversionPlan plan, final long nowNs) {
         final Pause refusal = pauses.getOrDefault(demand(extent, plan), NONE);
         if (isRunning(refusal, nowNs)) {
@@ -66,12 +76,15 @@ final class ConversionRetries {
         return pauses.getOrDefault(extent, NONE).tries;
     }
 
-    /** A destination of the extent's last failure that the next try avoids; 0: none. */
+    /** Returns the destination of the extent's last failed conversion that the next attempt excludes, or 0. */
     int avoided(final long extent) {
         return pauses.getOrDefault(extent, NONE).avoided;
     }
 
-    /** The failure does not say which destination is at fault, and there may be no other. So every second try avoids one, each in turn. */
+    /**
+     * Records a failed conversion and starts its backoff. If the destinations are suspect, every second attempt
+     * excludes one of them in turn: the failure does not identify the faulty one, and there may be no alternative.
+     */
     void onFailed(final long extent, final List<Integer> destinations, final boolean areSuspect, final long nowNs) {
         final int tries = failures(extent) + 1;
         final int avoided = tries % 2 == 0 && areSuspect ? destinations.get((tries / 2 - 1) % destinations.size()) : 0;
@@ -81,7 +94,10 @@ final class ConversionRetries {
         }
     }
 
-    /** The number of extents whose conversions keep failing, under their most common destination. */
+    /**
+     * Returns the number of extents whose conversions keep failing, as a single entry keyed by their most common
+     * destination chunk. The map is empty if there are none.
+     */
     Map<Integer, Long> failing() {
         return failing.values().stream()
                 .flatMap(List::stream)
@@ -93,7 +109,7 @@ final class ConversionRetries {
                 .orElse(Map.of());
     }
 
-    /** Returns true for the first refusal in a row. */
+    /** Records a refusal and starts its backoff. Returns true for the first refusal of a series. */
     boolean onRefused(
             final long extent,
             final ConversionPlan plan,
@@ -115,20 +131,20 @@ final class ConversionRetries {
         return last.tries == 0;
     }
 
-    /** Returns true if that ends a series of refusals. */
+    /** Records a grant. Returns true if it ends a series of refusals that also delayed other extents. */
     boolean onGranted(final long extent, final ConversionPlan plan) {
         uncount(extent);
         return !plan.isInPlace() && remove(demand(extent, plan));
     }
 
-    /** The extent is converted, or needs no conversion any more. */
+    /** Drops the retry state of an extent that is converted or no longer needs a conversion. */
     void forget(final long extent) {
         failing.remove(extent);
         remove(extent);
         uncount(extent);
     }
 
-    /** Without the refused sinks and pins. */
+    /** Returns the number of extents that an obstacle blocks, excluding those counted as refused sinks or pins. */
     int blockedBy(final PolicyObstacle obstacle) {
         return othersByObstacle.get(obstacle.value());
     }
@@ -185,7 +201,7 @@ final class ConversionRetries {
         }
     }
 
-    /** Null for an elevation that the policy does not require. */
+    /** Returns the counter for a refused conversion, or null for an elevation that the policy does not require. */
     private @Nullable Refused classify(final ConversionPlan plan, final PolicyObstacle obstacle) {
         final boolean isSink = plan.step() == ConversionPlan.Step.SINK;
         if (plan.pins() || (isSink && obstacle == PolicyObstacle.REFUSED)) {

@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes the quota slots of sinks and elevates, and reports to the server how many conversions wait for one. */
 final class ConversionSlots {
-    /** @param chunk 0 for an elevate, whose quota is that of the cluster. */
+    /**
+     * A slot of the sink or elevation quota.
+     *
+     * @param chunk the chunk whose quota is used; 0 for an elevation, whose quota is cluster-wide.
+     */
     record Slot(CommandKind kind, int chunk) {}
 
     private final Map<Slot, Integer> held = new HashMap<>();
@@ -23,7 +27,10 @@ final class ConversionSlots {
         this.mayOwnLeases = mayOwnLeases;
     }
 
-    /** Takes a slot, for a sink at the least busy of its chunks that has one. Without one, the conversion counts as waiting in the next {@link #report}. */
+    /**
+     * Acquires a slot; for a sink, on the least busy of the given chunks that has one. Returns null if none is free,
+     * and counts the conversion as waiting in the next {@link #report}.
+     */
     @Nullable
     Slot tryAcquire(final ExtentProtocol protocol, final CommandKind kind, final List<Integer> chunks) {
         final List<Integer> fit = chunks.stream().filter(mayOwnLeases::test).toList();
@@ -52,7 +59,10 @@ final class ConversionSlots {
         held.computeIfPresent(slot, (_, count) -> count == 1 ? null : count - 1);
     }
 
-    /** Ends a round in which each waiting conversion has tried once. */
+    /**
+     * Reports how many conversions wait for each quota. Called after a round in which each of them has tried once to
+     * get a slot.
+     */
     void report(final ExtentProtocol protocol) {
         reported.keySet().stream()
                 .filter(slot -> !wanted.containsKey(slot))

@@ -16,13 +16,15 @@ import java.util.stream.IntStream;
 import org.agrona.collections.IntHashSet;
 
 /**
- * Checks whether a conversion would give up spread without need. The server cannot, because it does not know the old layout.
+ * Checks whether a conversion would needlessly reduce an extent's spread over failure domains. The server cannot check
+ * this, because it does not know the old layout.
  *
- * <p>The new kind or the other tier's topology may allow less spread than the extent has, and the policy has accepted that. So a layout is rejected only if
- * it is worse than the old one at some level, and a chunk of its tier could improve it there.
+ * <p>The new kind or the other tier's topology may allow less spread than the extent has, which the policy accepts. A
+ * new layout is therefore rejected only if it is worse than the old one at some level, and a chunk of the new tier
+ * could improve it at that level.
  */
 final class ConversionSpread implements ChunkListing.Listener {
-    /** The levels are node, brick, rack and zone. */
+    /** The index of the highest failure domain level. The levels are node, brick, rack and zone. */
     private static final int ZONE = 3;
 
     private record Position(int chunk, int pool, List<Long> domains, boolean hasCapacity, boolean hasPerformance) {
@@ -73,7 +75,7 @@ final class ConversionSpread implements ChunkListing.Listener {
         return ids.stream().map(positions::get).filter(Objects::nonNull).toList();
     }
 
-    /** The segments in each domain of a level, most first. */
+    /** Returns the number of segments in each failure domain of a level, in descending order. */
     private static List<Long> sizes(final List<Position> layout, final int level) {
         return layout.stream()
                 .collect(Collectors.groupingBy(each -> each.domain(level), Collectors.counting()))
@@ -83,7 +85,10 @@ final class ConversionSpread implements ChunkListing.Listener {
                 .toList();
     }
 
-    /** A layout with one segment in each domain is as good as its kind allows. */
+    /**
+     * Returns whether the new layout uses fewer failure domains or survives fewer domain losses than the old one. A
+     * layout with each segment in its own domain never counts as worse.
+     */
     private static boolean isWorse(final ConversionPlan plan, final List<Long> before, final List<Long> after) {
         return after.size() < plan.target().segments()
                 && (after.size() < before.size()
@@ -100,7 +105,10 @@ final class ConversionSpread implements ChunkListing.Listener {
         return losses;
     }
 
-    /** A drain waits only for a chunk that is temporarily unavailable, as it does within a tier. Other work also waits for one that is full or has failed. */
+    /**
+     * Returns whether a conversion should wait for a chunk to accept segments. A drain waits only for a chunk that is
+     * temporarily unavailable, as it does within a tier. Other work also waits for one that is full or has failed.
+     */
     private boolean isWorthWaitingFor(final Position position, final ConversionPlan plan) {
         final Chunk chunk = chunks.get(position.chunk);
         if (chunk == null
@@ -113,7 +121,10 @@ final class ConversionSpread implements ChunkListing.Listener {
                 || (!chunk.isLost() && (!chunk.isAlive() || chunk.isolation() == Isolation.MAINTENANCE));
     }
 
-    /** Whether a segment would meet fewer siblings on another chunk at this level, and more at none. The preferred zone keeps its share. */
+    /**
+     * Returns whether moving some segment to {@code other} would leave it with fewer siblings in its failure domain at
+     * this level, and with more at no level. The preferred zone must keep its share of the segments.
+     */
     private static boolean improves(
             final Position other, final List<Position> layout, final int level, final int zone) {
         final int share = Math.min(layout.size() / 2 + 1, Math.max(1, layout.size() - 1));
@@ -130,7 +141,7 @@ final class ConversionSpread implements ChunkListing.Listener {
         return false;
     }
 
-    /** How many more siblings a segment meets after a move. */
+    /** Returns by how much a move changes the number of siblings in a segment's failure domain; negative is better. */
     private static int change(final List<Position> layout, final Position from, final Position to, final int level) {
         return from.domain(level) == to.domain(level)
                 ? 0

@@ -28,34 +28,41 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out {@link ConversionPlan}s. The extent and its policy are looked up again before each step.
+ * Executes {@link ConversionPlan}s. The extent and its policy are looked up again before each step.
  *
  * <pre>
- *  WAITING --slot--&gt; ASKED --space--&gt; RESERVED --Disks.convert--&gt; RUNNING --one save--&gt; the old segments are leftovers
- *     any step that fails --&gt; the slot and the space are released, and the new segments are leftovers
+ *  WAITING --slot--&gt; REQUESTED --space--&gt; RESERVED --convert--&gt; RUNNING --one save--&gt; the old segments are orphans
+ *     any step that fails --&gt; the slot and the space are released, and the new segments are orphans
  * </pre>
  *
- * The ledger counts both layouts from the reservation until the save. Nothing else is stored, so after a crash the table names one of the two, and the comparison of
- * the disks finds the other.
+ * The ledger counts both layouts from the reservation until the save. Nothing else is stored, so after a crash the
+ * table has one layout, and the disk comparisons find the other.
  */
 final class Conversions {
-    /** After so many failures the attached node is no longer asked for: its chunk may be what fails. */
+    /**
+     * After this many failures, a replica on the attached node is no longer requested, because that node's chunk may be
+     * the cause.
+     */
     private static final int FAILURES_BEFORE_ELSEWHERE = 2;
 
     private static final long NO_QUOTA_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Decides what is converted. */
+    /** Decides which conversion an extent needs, and receives the outcomes. */
     interface Planner {
         @Nullable
         ConversionPlan plan(Extent extent);
 
-        /** Whether a conversion may lower the spread, and need not wait for rebuilds. */
+        /** Returns whether a conversion may reduce the spread and need not wait for rebuilds. */
         boolean isUrgent(ConversionPlan plan);
 
-        /** The server grants what it had refused. */
+        /** Called when the server grants space for a conversion in a pool after a series of refusals. */
         void onUnblocked(int pool);
 
-        /** @param isSaved false if the extent has kept its kind. */
+        /**
+         * Called when a conversion job ends, whether or not it succeeded.
+         *
+         * @param isSaved false if the extent has kept its kind.
+         */
         void onEnded(long extent, ConversionPlan plan, boolean isSaved);
     }
 
@@ -101,7 +108,7 @@ final class Conversions {
                 : repairs.isIdle(extent);
     }
 
-    /** Queues a conversion; false if it cannot be tried now. */
+    /** Queues a conversion, unless the extent already has one. Returns false if it cannot be tried now. */
     boolean offer(final Extent extent, final ConversionPlan plan, final long timeNs) {
         if (jobs.containsKey(extent.id())) {
             return true;
@@ -122,7 +129,7 @@ final class Conversions {
         }
     }
 
-    /** The quota slots are lost. */
+    /** Cancels the running conversions that hold a quota slot. Called when the slots are no longer valid. */
     void cancelAll() {
         for (final ConversionJob job : jobs.values()) {
             if (job.conversion != null && job.slot != null) {
@@ -135,7 +142,7 @@ final class Conversions {
         return jobs.size();
     }
 
-    /** A job may be able to go on. */
+    /** Requests an early call of {@link #advance}, because a waiting job may be able to proceed. */
     void wake() {
         hasNews = true;
     }
@@ -144,7 +151,7 @@ final class Conversions {
         return hasNews;
     }
 
-    /** Takes each job as far as it can go. */
+    /** Advances each job by one step if possible, most urgent first. Returns the number of jobs that progressed. */
     int advance(final ExtentProtocol protocol, final long timeNs) {
         nowNs = timeNs;
         hasNews = false;
@@ -153,7 +160,7 @@ final class Conversions {
         for (final ConversionJob job : jobs.values().stream()
                 .sorted(Comparator.comparing(each -> each.plan.cause()))
                 .toList()) {
-            // The application may end a job from within a call of an earlier one.
+            // A call to the application for an earlier job may have ended this one.
             work += jobs.containsKey(job.extent) && step(protocol, job, rebuilds > 0 || repairs.isRebuilding()) ? 1 : 0;
             rebuilds +=
                     job.plan.cause() == Cause.REBUILD && job.state == State.RUNNING && retries.failures(job.extent) == 0
@@ -184,7 +191,7 @@ final class Conversions {
         return end(protocol, job, false);
     }
 
-    /** The extent, if the job's plan still holds and no repair goes first. */
+    /** Returns the job's extent, or null if it was deleted, the plan is outdated or a repair takes precedence. */
     private @Nullable Extent stillWanted(final ConversionJob job) {
         final Extent extent = books.extent(job.extent);
         return extent != null && mayConvert(extent, job.plan) && job.plan.equals(planner.plan(extent)) ? extent : null;
@@ -221,7 +228,11 @@ final class Conversions {
         return true;
     }
 
-    /** A full PERFORMANCE tier gets no quota, so nothing is requested or refused. For an extent that must be there, that counts as a refusal. */
+    /**
+     * Handles a job that got no slot, and returns true if that ends the job. A full PERFORMANCE tier has no elevation
+     * quota, so no request is sent that the server could refuse. If the policy requires that tier, a long wait
+     * therefore counts as a refusal.
+     */
     private boolean awaitSlot(final ExtentProtocol protocol, final ConversionJob job) {
         if (job.plan.cause() != Cause.POLICY || job.plan.step() != Step.ELEVATE || slots.isElevating()) {
             job.noQuotaSinceNs = null;
@@ -259,7 +270,10 @@ final class Conversions {
         return asked.containsKey(correlationId);
     }
 
-    /** Accepted at once: a deferred reply would keep its space version open for the whole conversion. */
+    /**
+     * Handles the reply to a reservation. A usable grant is accepted at once, because deferring it would keep its space
+     * version open for the whole conversion.
+     */
     ReserveAction onReserved(
             final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
         final ConversionJob job = answered(correlationId);
@@ -291,7 +305,7 @@ final class Conversions {
         refuse(answered(correlationId), result, reason, Allocations.isPassing(result));
     }
 
-    /** The next report releases what may have been reserved. */
+    /** Handles a lost reply: gives up the attempt and requests a space report, which releases whatever was reserved. */
     void onUnknown(final long correlationId) {
         answered(correlationId);
         parts.reports().want();
@@ -318,7 +332,10 @@ final class Conversions {
         }
     }
 
-    /** Returns true for the first refusal in a row. One that may be due to an avoided chunk does not pause other extents. */
+    /**
+     * Starts the backoff after a refusal, and returns true for the first refusal of a series. A refusal that may be due
+     * to an excluded chunk does not delay other extents.
+     */
     private boolean pause(final ConversionJob job, final PolicyObstacle obstacle, final boolean passes) {
         if (!job.plan.isInPlace() && retries.avoided(job.extent) != 0) {
             retries.onFailed(job.extent, List.of(), false, nowNs);
@@ -333,11 +350,11 @@ final class Conversions {
             return end(protocol, job, false);
         }
         if (parts.leftovers().isDeleting(job.extent)) {
-            // A deletion that overtook the conversion would take a new segment.
+            // A deletion in flight could arrive after the conversion and remove a new segment.
             return false;
         }
         if (!job.plan.isInPlace()) {
-            // The generation may be in memory only. After a crash, segments that are newer than the table would stay.
+            // The generation may be in memory only. After a crash, segments newer than the table would not be deleted.
             books.table().saveAgain(extent);
         }
         final List<Integer> sources = job.sources(chunks.readable(extent), retries.failures(job.extent));
@@ -369,7 +386,10 @@ final class Conversions {
         return ids.stream().map(id -> Objects.requireNonNull(chunks.get(id))).toList();
     }
 
-    /** The mode and the idle time no longer matter, but the policy must still allow the new tier. */
+    /**
+     * Returns whether a conversion's result may be saved: the extent's layout is unchanged, and its policy still allows
+     * the new tier. The pool's mode and the idle time no longer matter.
+     */
     private boolean mayBeSaved(final ConversionPlan plan, final @Nullable Extent extent) {
         return extent != null
                 && plan.fits(extent)

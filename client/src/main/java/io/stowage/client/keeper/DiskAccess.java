@@ -20,7 +20,10 @@ final class DiskAccess {
         return disks instanceof TieredDisks;
     }
 
-    /** The segment that an extent of this kind has, or may have, on a chunk. */
+    /**
+     * Returns the on-disk identity of an extent's segment on a chunk. It includes the kind's tier only if the disks are
+     * tiered.
+     */
     DiskSegment segment(final long extent, final ExtentKind kind, final int chunk, final long generation) {
         return new DiskSegment(extent, chunk, isTiered() ? kind.tier() : null, generation);
     }
@@ -33,7 +36,7 @@ final class DiskAccess {
         return ((TieredDisks) disks).convert(conversion);
     }
 
-    /** All tiers. */
+    /** Lists a chunk's segments in all tiers. */
     CompletableFuture<Iterator<DiskSegment>> list(final Chunk chunk) {
         if (disks instanceof TieredDisks tiered) {
             return in(Tier.CAPACITY, tiered.list(chunk, Tier.CAPACITY))
@@ -49,7 +52,10 @@ final class DiskAccess {
                 : disks.delete(chunk, segment.extent());
     }
 
-    /** The listing is read over many polls, and the application may reuse its list meanwhile. */
+    /**
+     * Adds the tier to each segment of a listing. The list is copied, because it is read over many polls and the
+     * application may reuse it.
+     */
     private static CompletableFuture<Stream<DiskSegment>> in(
             final @Nullable Tier tier, final CompletableFuture<List<StoredSegment>> listing) {
         return listing.thenApply(segments -> List.copyOf(segments).stream()

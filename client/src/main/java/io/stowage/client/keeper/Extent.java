@@ -14,9 +14,9 @@ import java.util.List;
  */
 public record Extent(long id, ExtentKind kind, long generation, List<Segment> segments) {
     /**
-     * Copies the list.
+     * Creates an extent with an immutable copy of the segment list.
      *
-     * @throws IllegalArgumentException if the kind has another number of segments.
+     * @throws IllegalArgumentException if the number of segments differs from that of the kind.
      */
     public Extent {
         segments = List.copyOf(segments);
@@ -37,8 +37,8 @@ public record Extent(long id, ExtentKind kind, long generation, List<Segment> se
     /**
      * Finds the segment on a chunk, stale or not.
      *
-     * @param chunk id.
-     * @return its index; -1: there is none.
+     * @param chunk the chunk id.
+     * @return the segment's index, or -1 if the chunk has none.
      */
     public int indexOf(final int chunk) {
         for (int i = 0; i < segments.size(); i++) {
@@ -50,10 +50,10 @@ public record Extent(long id, ExtentKind kind, long generation, List<Segment> se
     }
 
     /**
-     * The extent after a write.
+     * Returns a copy of this extent with a new generation, to record a write.
      *
      * @param written the generation that its current segments have now.
-     * @return a copy.
+     * @return the copy.
      */
     public Extent withGeneration(final long written) {
         return new Extent(id, kind, written, segments);

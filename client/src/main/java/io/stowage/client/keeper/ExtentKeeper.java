@@ -131,10 +131,10 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Builds a stock for a policy before its first allocation, for example when a volume is attached. Does nothing
-     * unless {@link Context#prefetch} has enabled prefetching.
+     * Starts prefetching placements for a policy before its first allocation, for example when a volume is attached.
+     * Does nothing unless {@link Context#prefetch} has enabled prefetching.
      *
-     * @param policy the policy of the extents to come.
+     * @param policy the policy of the future extents.
      * @throws IllegalArgumentException if the policy names no kind.
      */
     public void prefetch(final ExtentPolicy policy) {
@@ -142,13 +142,15 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Keeps a stock that covers an outage of the server, however long the policy stays unused. The {@link Context#prefetch limits} and the server's allowance
-     * still apply; {@link #stocks()} shows whether they suffice. Replaces an earlier request for an equal policy.
+     * Keeps enough prefetched placements to allocate throughout a server outage, however long the policy stays unused.
+     * The {@link Context#prefetch limits} and the server's allowance still apply; {@link #stocks()} shows whether they
+     * suffice. Replaces an earlier request for an equal policy.
      *
-     * @param policy the policy of the extents to come.
+     * @param policy the policy of the future extents.
      * @param extentsPerSecond the peak allocation rate of all volumes with this policy; 0 withdraws the request.
      * @param outage the length of the outage.
-     * @throws IllegalArgumentException if the policy names no kind, or the rate or length is negative.
+     * @throws IllegalArgumentException if the policy names no kind, the rate is not finite, or the rate or length is
+     *     negative.
      */
     public void prefetch(final ExtentPolicy policy, final double extentsPerSecond, final Duration outage) {
         keeper.prefetch(requireKind(policy), Stock.covering(extentsPerSecond, outage), clock.nanoTime());
@@ -196,8 +198,8 @@ public final class ExtentKeeper implements AutoCloseable {
      * {@link ExtentTable#wasDeleted} returns true for it.
      *
      * @param id the extent id; an unknown id is not an error.
-     * @throws IOException if the table fails; call it again. After an unchecked exception of the table, the change may
-     *     have taken effect.
+     * @throws IOException if the table fails; call this method again. If the table threw an unchecked exception, the
+     *     removal may have taken effect.
      */
     public void delete(final long id) throws IOException {
         keeper.delete(client.protocol(), id, clock.nanoTime());
@@ -210,9 +212,10 @@ public final class ExtentKeeper implements AutoCloseable {
      *
      * @param id the extent id.
      * @param chunk the id of the segment's chunk.
-     * @return false if the extent cannot spare the segment: it stays current, and the write has failed.
-     * @throws IOException if the table fails; call it again. After an unchecked exception of the table, the change may
-     *     have taken effect.
+     * @return false if too few current segments would remain to read the extent: the segment stays current, and the
+     *     write has failed.
+     * @throws IOException if the table fails; call this method again. If the table threw an unchecked exception, the
+     *     mark may have been saved.
      */
     public boolean markStale(final long id, final int chunk) throws IOException {
         return keeper.markStale(id, chunk, clock.nanoTime());
@@ -267,7 +270,7 @@ public final class ExtentKeeper implements AutoCloseable {
         return keeper.status();
     }
 
-    /** {@return the size of the stock of prefetched placements, and how often it has helped} */
+    /** {@return the total size of the stocks of prefetched placements, and their hit and miss counts} */
     public PrefetchStatus prefetchStatus() {
         return keeper.prefetchStatus();
     }

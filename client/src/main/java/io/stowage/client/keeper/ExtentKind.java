@@ -4,20 +4,22 @@ import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Tier;
 
 /**
- * What the extents of a volume have in common.
+ * The space class, size and redundancy scheme of an extent, usually shared by all extents of a volume.
  *
- * @param spaceClass   number of {@link SpaceClass}.
- * @param segmentBytes nominal size of each segment.
- * @param segments     of an extent: replicas, or data and parity shards together.
- * @param dataShards   k of an erasure code; 0: the segments are replicas.
- * @param pool         id of the pool for new extents; 0: the default one. Repairs stay in an extent's pool by themselves.
- * @param priority     among extents that may lose as many segments, the higher is repaired first; 0 to 254.
+ * @param spaceClass the number of a {@link SpaceClass}.
+ * @param segmentBytes the nominal size of each segment.
+ * @param segments the number of replicas, or of data and parity shards together.
+ * @param dataShards the number of data shards (k) of an erasure code; 0 for replicas.
+ * @param pool the id of the pool for new extents; 0 for the default pool. Repairs always stay in the extent's pool.
+ * @param priority the repair priority, 0 to 254. Among extents with equal remaining redundancy, the highest is repaired
+ *     first.
  */
 public record ExtentKind(int spaceClass, long segmentBytes, int segments, int dataShards, int pool, int priority) {
     /**
-     * Checks the figures.
+     * Validates the arguments.
      *
-     * @throws IllegalArgumentException if no extent can be like that.
+     * @throws IllegalArgumentException if the space class, the segment size or the number of segments or data shards is
+     *     invalid.
      */
     public ExtentKind {
         if (spaceClass < 0 || spaceClass >= SpaceClass.COUNT) {
@@ -33,11 +35,11 @@ public record ExtentKind(int spaceClass, long segmentBytes, int segments, int da
     }
 
     /**
-     * Replicas in the default pool.
+     * Creates the kind of a replicated extent in the default pool.
      *
-     * @param spaceClass   number of {@link SpaceClass}.
-     * @param segmentBytes size of each.
-     * @param count        how many.
+     * @param spaceClass the number of a {@link SpaceClass}.
+     * @param segmentBytes the size of each replica.
+     * @param count the number of replicas.
      * @return the kind.
      */
     public static ExtentKind replicas(final int spaceClass, final long segmentBytes, final int count) {
@@ -45,12 +47,12 @@ public record ExtentKind(int spaceClass, long segmentBytes, int segments, int da
     }
 
     /**
-     * An erasure code in the default pool.
+     * Creates the kind of an erasure-coded extent in the default pool.
      *
-     * @param spaceClass   number of {@link SpaceClass}.
-     * @param segmentBytes size of each shard.
-     * @param data         k.
-     * @param parity       m.
+     * @param spaceClass the number of a {@link SpaceClass}.
+     * @param segmentBytes the size of each shard.
+     * @param data the number of data shards (k).
+     * @param parity the number of parity shards (m).
      * @return the kind.
      */
     public static ExtentKind erasureCode(
@@ -63,7 +65,7 @@ public record ExtentKind(int spaceClass, long segmentBytes, int segments, int da
         return SpaceClass.tier(spaceClass);
     }
 
-    /** {@return how many segments hold all the data: 1, or k} */
+    /** {@return the number of segments needed to read an extent: 1 for replicas, k for an erasure code} */
     public int needed() {
         return Math.max(1, dataShards);
     }

@@ -6,10 +6,11 @@ import io.stowage.codecs.Tier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the extents of a volume should be stored. With both kinds, an extent sinks when it is idle and is elevated when
- * it is in use. With one kind, it stays in that tier. With none, it keeps the kind that it has.
+ * Specifies on which node, in which zone and in which tiers the extents of a volume should be stored. With a kind for
+ * both tiers, an extent sinks to CAPACITY when it is idle and is elevated to PERFORMANCE when it is in use. With one
+ * kind, it is kept in that tier. With none, it keeps its current kind.
  *
- * <p>Within a tier, a changed kind changes only an extent's priority, or makes it thin. Its segments stay.
+ * <p>Within a tier, a new kind can only change an extent's priority or make it thin; its segments do not move.
  *
  * @param attachedNode the id of the node that uses the volume and should have a replica; 0 for none. See
  *     {@link ExtentKeeper#location}.
@@ -22,13 +23,14 @@ public record ExtentPolicy(
         int preferredZone,
         @Nullable ExtentKind performance,
         @Nullable ExtentKind capacity) {
-    /** No locality and no conversions. */
+    /** The policy that prefers no node or zone and never converts an extent. */
     public static final ExtentPolicy NONE = new ExtentPolicy(0, 0, null, null);
 
     /**
-     * Checks the kinds.
+     * Validates the kinds.
      *
-     * @throws IllegalArgumentException if a kind is of the other tier, or the kinds contradict each other.
+     * @throws IllegalArgumentException if a kind belongs to the wrong tier, the kinds name different pools, or a
+     *     PRIORITIZED PERFORMANCE kind is combined with a CAPACITY kind.
      */
     public ExtentPolicy {
         requireTier(performance, Tier.PERFORMANCE);
@@ -46,10 +48,10 @@ public record ExtentPolicy(
     }
 
     /**
-     * Keeps extents in one tier.
+     * Creates a policy that keeps extents in one tier.
      *
-     * @param kind their kind. A PRIORITIZED kind in the PERFORMANCE tier pins them.
-     * @return a policy without locality.
+     * @param kind the kind of the extents. A PRIORITIZED kind in the PERFORMANCE tier pins them.
+     * @return a policy without a node or zone.
      */
     public static ExtentPolicy of(final ExtentKind kind) {
         return kind.tier() == Tier.PERFORMANCE
@@ -58,31 +60,31 @@ public record ExtentPolicy(
     }
 
     /**
-     * Moves extents between the tiers. Requires {@link TieredDisks}.
+     * Creates a policy that moves extents between the tiers. It requires {@link TieredDisks}.
      *
      * @param performance the kind of new extents, and of those in use.
      * @param capacity the kind of idle extents.
-     * @return a policy without locality.
+     * @return a policy without a node or zone.
      */
     public static ExtentPolicy tiered(final ExtentKind performance, final ExtentKind capacity) {
         return new ExtentPolicy(0, 0, performance, capacity);
     }
 
     /**
-     * Names the node that uses the volume.
+     * Returns a copy of this policy with the node that uses the volume and should have a replica.
      *
      * @param node the node id; 0 for none.
-     * @return a copy.
+     * @return the copy.
      */
     public ExtentPolicy attachedTo(final int node) {
         return new ExtentPolicy(node, preferredZone, performance, capacity);
     }
 
     /**
-     * Names the zone that should have the majority of the segments.
+     * Returns a copy of this policy with the zone that should have the majority of the segments.
      *
      * @param zone the zone id; 0 for none.
-     * @return a copy.
+     * @return the copy.
      */
     public ExtentPolicy preferZone(final int zone) {
         return new ExtentPolicy(attachedNode, zone, performance, capacity);

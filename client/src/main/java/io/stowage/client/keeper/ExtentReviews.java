@@ -8,15 +8,24 @@ import java.util.SequencedMap;
 import java.util.Set;
 import org.agrona.collections.LongArrayList;
 
-/** Passes extents to {@link Repairs#review}, no faster than it plans them: all after the start, and those of each chunk that changes. */
+/**
+ * Scans for extents that may need a repair: all extents at startup, and later those of each chunk that changes. It
+ * passes them to {@link Repairs#review} no faster than repairs are planned.
+ */
 final class ExtentReviews {
     private final Books books;
     private final Repairs repairs;
 
-    /** They take turns, so that a lost chunk does not wait behind a large one that has only restarted. */
+    /**
+     * The scans in progress, by chunk id. They run round-robin, so that a lost chunk does not wait behind a large one
+     * that has only restarted.
+     */
     private final SequencedMap<Integer, ExtentsByChunk.Walk> walks = new LinkedHashMap<>();
 
-    /** Chunks that have changed during their walk. Restarting it at once might never reach the end. */
+    /**
+     * Chunks that changed during their scan and are scanned again afterwards. A scan that restarted at every change
+     * might never finish.
+     */
     private final Set<Integer> again = new HashSet<>();
 
     private final LongArrayList slice = new LongArrayList();
@@ -50,7 +59,7 @@ final class ExtentReviews {
             }
         }
         if (slice.isEmpty() && !isAllReviewed) {
-            // This also finds the extents on chunks that the server no longer knows, of which no news will come.
+            // This also finds the extents on chunks that the server no longer knows, for which no event will arrive.
             cursor = books.index().slice(cursor, ExtentsByChunk.PAGE, slice);
             isAllReviewed = cursor == 0;
         }

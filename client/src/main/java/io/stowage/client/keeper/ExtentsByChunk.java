@@ -7,7 +7,10 @@ import java.util.List;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Int2ObjectHashMap;
 
-/** The ids of the extents on each chunk, sorted and in small pages, so that a chunk can be walked over many polls while its extents change. */
+/**
+ * An index of the extent ids on each chunk. The ids are sorted and kept in small pages, so that a chunk can be iterated
+ * over many polls while its extents change.
+ */
 final class ExtentsByChunk {
     /** The most ids that one step of a walk returns. */
     static final int PAGE = 256;
@@ -15,12 +18,12 @@ final class ExtentsByChunk {
     private static final int PENDING = 8_192;
     private static final long[] NO_IDS = {};
 
-    /** Never empty while it is in a list. */
+    /** A sorted run of extent ids. A page in a chunk's list is never empty. */
     private static final class Page {
         private long[] ids;
         private int size;
 
-        /** The same as the last of the ids, without their cache miss. */
+        /** A copy of the highest id, which avoids a cache miss on the array. */
         private long last;
 
         Page(final long[] ids) {
@@ -61,7 +64,10 @@ final class ExtentsByChunk {
         }
     }
 
-    /** Returns each extent that is on the chunk during the whole walk exactly once, in the order of the ids. The last page may be empty. */
+    /**
+     * Iterates over a chunk's extent ids in ascending order, a page at a time. An extent that stays on the chunk
+     * throughout is returned exactly once. The last page may be empty.
+     */
     final class Walk implements Iterator<long[]> {
         private final int chunk;
         private long fromId = Long.MIN_VALUE;
@@ -95,7 +101,10 @@ final class ExtentsByChunk {
 
     private final Int2ObjectHashMap<List<Page>> byChunk = new Int2ObjectHashMap<>();
 
-    /** The last page of a chunk, if known. Most extents are appended, and the way through the list costs several cache misses. */
+    /**
+     * Caches the last page of each chunk. Most ids are appended, and reaching that page through the list costs several
+     * cache misses.
+     */
     private final Int2ObjectHashMap<Page> tails = new Int2ObjectHashMap<>();
 
     /** Additions that are not in the pages yet. Each misses the cache; in a batch, these misses overlap. */
@@ -206,7 +215,7 @@ final class ExtentsByChunk {
         };
     }
 
-    /** The first page whose ids reach this one, or else the last page. */
+    /** Returns the index of the first page whose highest id is at least {@code id}, or else of the last page. */
     private static int pageOf(final List<Page> pages, final long id) {
         int high = pages.size() - 1;
         // Most applications number their extents in ascending order.

@@ -3,7 +3,10 @@ package io.stowage.client.keeper;
 import org.agrona.collections.LongArrayList;
 import org.agrona.collections.LongHashSet;
 
-/** A set of extent ids that only grows. Most applications count upwards, so ascending ids are kept as ranges, which need no hash table. */
+/**
+ * An add-only set of extent ids. Most applications assign ascending ids, which are stored as ranges and need no hash
+ * table.
+ */
 final class IdSet {
     /** The first and last id of each range, ascending. */
     private final LongArrayList ranges = new LongArrayList();

@@ -23,7 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of an {@link ExtentKeeper}, tied together, without a session or a clock: it hears what the protocol hears, and is polled after it. */
+/**
+ * The logic of an {@link ExtentKeeper}, without a session or a clock, so that the simulator can run it. It routes the
+ * protocol's events to the keeper's components, and is polled after the protocol.
+ */
 @SuppressWarnings("doclint:missing") // Public only for the simulator; not part of the SDK.
 public final class Keeper implements ExtentListener {
     private static final int CHUNKS_PER_POLL = 16;
@@ -45,7 +48,10 @@ public final class Keeper implements ExtentListener {
     private final ExtentReviews reviews;
     private final Findings findings;
 
-    /** False until the first listing has been passed on. The review of all extents covers that one. */
+    /**
+     * False until the first chunk listing has been processed. That listing needs no repair scan for each chunk, because
+     * all extents are scanned at startup.
+     */
     private boolean hasFollowed;
 
     private long polledAtNs;
@@ -77,7 +83,7 @@ public final class Keeper implements ExtentListener {
         return books.ledger();
     }
 
-    /** Binds it to its protocol, before the first poll. */
+    /** Binds this keeper to its protocol. Must be called before the first poll. */
     public void attach(final ExtentProtocol protocol) {
         chunks.follow(protocol.chunkListing());
         books.attach(protocol);
@@ -135,14 +141,16 @@ public final class Keeper implements ExtentListener {
         return work + reviews.poll(nowNs);
     }
 
-    /** Repairs and comparisons have skipped the extent while it was in doubt. */
+    /**
+     * Schedules the repair check and the disk comparisons that skipped an extent while the outcome of its save was
+     * unknown.
+     */
     private void onResolved(final Extent extent) {
         repairs.review(extent.id(), polledAtNs);
         extent.currentChunks().forEach(this::onDoubt);
     }
 
-    // What the application asks for
-    // ----------------------------------------------------------------------------------------------------
+    // Calls from the application
 
     public CompletableFuture<Extent> allocate(final long id, final ExtentPolicy policy, final long nowNs) {
         return allocations.allocate(id, policy, nowNs);
@@ -237,7 +245,10 @@ public final class Keeper implements ExtentListener {
         return findings.status();
     }
 
-    /** Whether there was a stock, which the next report releases. */
+    /**
+     * Drops all prefetched placements. Returns true if there was a stock; the next space report then releases its
+     * space.
+     */
     public boolean releaseStock() {
         final boolean hasStock = prefetcher.isUsed();
         prefetcher.dropAll();
@@ -254,8 +265,7 @@ public final class Keeper implements ExtentListener {
         comparisons.onDoubt(chunk, polledAtNs);
     }
 
-    // What the server says
-    // ----------------------------------------------------------------------------------------------------
+    // Replies and events from the server
 
     @Override
     public void onReady(final long version) {

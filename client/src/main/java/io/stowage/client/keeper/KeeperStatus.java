@@ -11,6 +11,6 @@ package io.stowage.client.keeper;
  * @param unknown segments on the disks that the table cannot account for. They are not deleted.
  */
 public record KeeperStatus(long repairs, long stale, long leftovers, long lost, long unknown) {
-    /** Tables and disks agree, as far as is known. */
+    /** The status when no work is outstanding and the table and the disks agree, as far as is known. */
     public static final KeeperStatus SETTLED = new KeeperStatus(0, 0, 0, 0, 0);
 }

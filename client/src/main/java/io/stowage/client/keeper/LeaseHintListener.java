@@ -4,11 +4,11 @@ package io.stowage.client.keeper;
 @FunctionalInterface
 public interface LeaseHintListener {
     /**
-     * A chunk should give up its leases, or may own leases again. At startup, it is called for each chunk that
-     * should own none.
+     * Called when a chunk should give up its leases, or may own leases again. At startup, it is called for each chunk
+     * that should own none.
      *
      * @param chunk the chunk id.
-     * @param mayOwn if false, move its leases to the chunks that {@link ExtentKeeper#leaseOwners} ranks first.
+     * @param mayOwn if false, move the chunk's leases to the chunks that {@link ExtentKeeper#leaseOwners} ranks first.
      */
     void onLeaseHint(int chunk, boolean mayOwn);
 }

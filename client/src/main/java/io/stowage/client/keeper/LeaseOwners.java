@@ -27,7 +27,10 @@ final class LeaseOwners {
                 () -> calls.deliver(ApplicationCall.LEASE_LISTENER, chunk, () -> listener.onLeaseHint(chunk, mayOwn))));
     }
 
-    /** Of equals the server ranks the first one first, so the segment on the attached node is named first. */
+    /**
+     * Requests a ranking of an extent's current chunks as lease owners. The server breaks ties by request order, so a
+     * chunk on the attached node is listed first.
+     */
     CompletableFuture<List<Chunk>> find(
             final ExtentProtocol protocol, final Extent extent, final int attachedNode, final long nowNs) {
         final List<Integer> candidates = new ArrayList<>(extent.currentChunks());

@@ -12,13 +12,16 @@ import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /**
- * Deletes segments that the table does not have. This is the only place that deletes, and it wants proof that nobody needs the bytes:
+ * Deletes orphans: segments on the disks that the extent table does not refer to. No other class deletes data, and this
+ * one requires all of the following:
  *
  * <ul>
- *   <li>The segment was written under the id that its chunk has today. Under another id, the table looks for it on another chunk.
- *   <li>The table remembers that the extent was deleted; or the extent is whole elsewhere, on disks that are alive and were compared, and this segment is no
- *       newer than the table. The source of a move does not wait for segments that were lost before it: the extent keeps the redundancy that it had.
- *   <li>The server has taken a report over this session. One that has lost its state takes none until it knows all chunks of the table again.
+ *   <li>The segment was written under its chunk's current id. Otherwise the table may refer to it under the former id.
+ *   <li>Either the table has a record of the extent's deletion, or the orphan is no newer than the table and all of the
+ *       extent's segments are current, on live and verified disks. For the source of a move, segments lost before the
+ *       move ended are ignored, because the extent keeps the redundancy that it had.
+ *   <li>The server has accepted a space report in this session. A server that has lost its state accepts none until it
+ *       knows all chunks of the table again.
  * </ul>
  */
 final class Leftovers {
@@ -33,7 +36,10 @@ final class Leftovers {
     private final Agenda<DiskSegment> waiting = new Agenda<>();
     private final Set<Long> deleting = new HashSet<>();
 
-    /** Of the sources of moves, the chunks that had lost their segment of the extent by then. */
+    /**
+     * For the source segment of each finished move, the extent's other chunks that were already lost when the move
+     * ended.
+     */
     private final Map<DiskSegment, Set<Integer>> lostBefore = new HashMap<>();
 
     private boolean isReported;
@@ -45,7 +51,10 @@ final class Leftovers {
         this.calls = calls;
     }
 
-    /** Whether the table can account for a segment on a chunk where it has none. If not, the table may be wrong, and the segment stays. */
+    /**
+     * Returns whether the table accounts for an orphan: it was written under this chunk id, and its extent was deleted
+     * or has at least the orphan's generation. Otherwise the table may be wrong, and the segment must be kept.
+     */
     boolean isExplained(final DiskSegment segment, final int chunk) {
         final Extent extent = books.extent(segment.extent());
         return segment.chunk() == chunk
@@ -58,7 +67,10 @@ final class Leftovers {
         waiting.add(segment, nowNs);
     }
 
-    /** A segment has been moved. The server counts its space as free, so it must not stay until a rebuild finds a destination. */
+    /**
+     * Records which of an extent's chunks are lost at the end of a move, so that they do not delay the deletion of its
+     * source. The server already counts that space as free, so the deletion must not wait for a rebuild.
+     */
     void onMoved(final DiskSegment source, final Extent extent) {
         final Set<Integer> lost = extent.segments().stream()
                 .map(Segment::chunk)
@@ -84,10 +96,12 @@ final class Leftovers {
     }
 
     /**
-     * Deletes what may go now.
+     * Starts deleting the orphans that are safe to delete now, and returns the number checked.
      *
-     * @param isCompared whether a chunk's disk was compared with the table since it was last in doubt.
-     * @param isCopying  whether a copy or conversion of an extent runs: its segment is on the disk before it is in the table.
+     * @param isCompared tests whether a chunk's disk was compared with the table since it last changed or became
+     *     suspect.
+     * @param isCopying tests whether an extent is being copied or converted; its new segments are on disk before they
+     *     are in the table.
      */
     int poll(
             final ExtentProtocol protocol,
@@ -116,7 +130,7 @@ final class Leftovers {
         final Chunk chunk = chunks.get(segment.chunk());
         final Extent extent = books.extent(segment.extent());
         if (chunk == null || !chunk.isAlive() || segment.belongsTo(extent) || !isExplained(segment, chunk.id())) {
-            // If it is a leftover after all, the next comparison finds it.
+            // If the segment is an orphan after all, the next disk comparison finds it.
             lostBefore.remove(segment);
             return;
         }

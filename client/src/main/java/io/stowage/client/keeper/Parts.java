@@ -5,9 +5,9 @@ import java.util.Set;
 import org.agrona.ErrorHandler;
 
 /**
- * What the parts of a keeper share.
+ * The components and state that the classes of one keeper share.
  *
- * @param copying the extents with a running copy or conversion; each has at most one.
+ * @param copying the ids of the extents with a running copy or conversion; each has at most one.
  */
 record Parts(
         KeeperSettings settings,
@@ -37,12 +37,15 @@ record Parts(
                 new HashSet<>());
     }
 
-    /** An extent's policy, as it can be sent to the server. */
+    /** Returns an extent's policy, without any node or zone that the server might not know. */
     ExtentPolicy policy(final Extent extent) {
         return chunks.withKnownLocations(books.table().policy(extent));
     }
 
-    /** The same, or none if it cannot be read: a preference must not hold up a repair. */
+    /**
+     * Like {@link #policy}, but returns the empty policy if the table throws, because a preference must not block a
+     * repair.
+     */
     ExtentPolicy policyOrNone(final Extent extent) {
         return chunks.withKnownLocations(books.table().policyOrNone(extent));
     }

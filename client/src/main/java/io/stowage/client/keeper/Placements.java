@@ -13,7 +13,7 @@ final class Placements {
     private int start;
     private int end;
 
-    /** The sequence number of the oldest placement. Removing others than the oldest renumbers those behind them. */
+    /** The sequence number of the oldest placement. Removing a placement from the middle renumbers the later ones. */
     private long head;
 
     Placements(final int width) {
@@ -28,21 +28,21 @@ final class Placements {
         return head;
     }
 
-    /** The sequence number of the next placement to be added. */
+    /** Returns the sequence number of the next placement to be added. */
     long tail() {
         return head + size();
     }
 
-    /** The chunks of the placements from a sequence number on. */
+    /** Returns the chunk ids of {@code count} placements, starting at the sequence number {@code from}. */
     int[] copy(final long from, final int count) {
         final int at = start + (int) (from - head) * width;
         return Arrays.copyOfRange(chunks, at, at + count * width);
     }
 
     /**
-     * Removes placements, unless they have been taken since, and passes each to a consumer.
+     * Removes those of the given placements that are still queued, and passes each to a consumer.
      *
-     * @param offsets their sequence numbers, less {@code from}.
+     * @param offsets the sequence numbers of the placements, relative to {@code from}.
      */
     void remove(final long from, final BitSet offsets, final Consumer<int[]> removed) {
         final long first = Math.max(from, head);
@@ -77,7 +77,7 @@ final class Placements {
         end += width;
     }
 
-    /** The oldest placement, as the segments of an extent. */
+    /** Returns the oldest placement as the segments of an extent, without removing it. */
     List<Segment> first() {
         final Segment[] segments = new Segment[width];
         for (int i = 0; i < width; i++) {
@@ -91,14 +91,14 @@ final class Placements {
         start += width;
     }
 
-    /** Removes so many of the oldest placements, and passes each to a consumer. */
+    /** Removes the {@code count} oldest placements, and passes each to a consumer. */
     void removeFirst(final int count, final Consumer<int[]> removed) {
         for (int i = 0; i < count; i++, removeFirst()) {
             removed.accept(Arrays.copyOfRange(chunks, start, start + width));
         }
     }
 
-    /** Removes the placements with a segment on such a chunk, and passes each to a consumer. */
+    /** Removes the placements that use a chunk matching the predicate, and passes each to a consumer. */
     void removeIf(final IntPredicate isAffected, final Consumer<int[]> removed) {
         int kept = start;
         for (int at = start; at < end; at += width) {

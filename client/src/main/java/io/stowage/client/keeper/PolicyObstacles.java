@@ -30,7 +30,11 @@ final class PolicyObstacles {
         return session != null && !session.chunkListing().hasFailureDomains();
     }
 
-    /** @param converts whether the policy calls for a conversion, now or once the extent is idle. */
+    /**
+     * Records whether an extent's policy is blocked by the feature level, or by disks that cannot convert.
+     *
+     * @param converts whether the policy calls for a conversion, now or once the extent is idle.
+     */
     void review(final long id, final ExtentPolicy policy, final boolean converts) {
         final boolean hasEffect = converts
                 || policy.attachedNode() != 0
@@ -50,7 +54,7 @@ final class PolicyObstacles {
         }
     }
 
-    /** Returns true if the extent was added. */
+    /** Adds an id to the set or removes it. Returns true if it was newly added. */
     private static boolean update(final LongHashSet extents, final long id, final boolean isMember) {
         if (!isMember) {
             extents.remove(id);

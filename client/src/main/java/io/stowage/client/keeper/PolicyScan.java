@@ -12,7 +12,10 @@ final class PolicyScan {
     private final Tiering tiering;
     private final Attachments attachments;
 
-    /** An application without policies is not scanned: its table may be expensive to read. */
+    /**
+     * Whether the application's table implements policies. If not, it is never scanned, because it may be expensive to
+     * read.
+     */
     private final boolean hasPolicies;
 
     private final SequencedSet<Long> changed = new LinkedHashSet<>();

@@ -21,26 +21,32 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the {@link Stock}s of prefetched placements filled and valid, and the ledger in step with them. Without a session it only hands placements out. See
- * decisions 0031 and 0040.
+ * Keeps the {@link Stock}s of prefetched placements filled and valid, and records their space in the ledger. Without a
+ * session it only hands out placements. See design decisions 0031 and 0040.
  */
 final class Prefetcher {
     private static final int MAX_STOCKS = 1_024;
     private static final int MAX_REFILLS_IN_FLIGHT = 4;
     private static final int MAX_CHECKS_IN_FLIGHT = 16;
 
-    /** The engine decides nothing else while it places a refill. */
+    /** Limits the size of a refill, because the engine handles no other request while it places one. */
     private static final int SEGMENTS_PER_REFILL = 1_536;
 
     private static final long PLAN_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long AFTER_FAILURE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The server does not avoid the nodes of a stop check, so in a small pool most refills are useless while one runs. */
+    /**
+     * The delay after a refill of mostly unusable placements. That is common in a small pool during a stop check, whose
+     * nodes the server does not avoid.
+     */
     private static final long AFTER_USELESS_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long AFTER_RELEASE_NS = TimeUnit.SECONDS.toNanos(30);
 
-    /** Until it is reported, the server takes a used placement for stock, and a refill for data. */
+    /**
+     * The longest delay before a change of the stocks is reported. Until then, the server counts a used placement as
+     * stock, and a refill as data.
+     */
     private static final long REPORT_DELAY_NS = TimeUnit.SECONDS.toNanos(10);
 
     private record Refill(Stock stock, int extents) {}
@@ -54,21 +60,27 @@ final class Prefetcher {
     private final Map<Long, Refill> refills = new HashMap<>();
     private final ReserveRequest request = new ReserveRequest();
 
-    /** Placements of the last refills that cannot be used. The ledger has them only after their reply. */
+    /**
+     * Deferred releases of unusable placements from recent refills. A placement enters the ledger only after its reply
+     * has been handled.
+     */
     private final List<Runnable> rejected = new ArrayList<>();
 
-    /** Consecutive allocations are mostly of one kind, and comparing a key costs less than hashing it. */
+    /**
+     * The most recently used stock. Consecutive allocations are mostly of one kind, and comparing a key costs less than
+     * hashing it.
+     */
     private @Nullable Stock lastFound;
 
     private boolean isConnected;
 
-    /** An allocation is overdue, and no allowance has arrived since. */
+    /** Whether an allocation has become overdue and the server has answered no allowance query since. */
     private boolean isServerSlow;
 
     /** False below feature level 5. */
     private boolean serverChecksPlacements;
 
-    /** The stocks take turns, because only a few checks are in flight at once. */
+    /** The round-robin position among the stocks, because only a few checks may be in flight at once. */
     private int nextToCheck;
 
     private boolean isPlanDue;
@@ -102,7 +114,7 @@ final class Prefetcher {
         return !stocks.isEmpty();
     }
 
-    /** As of the last poll. */
+    /** Returns whether the server was connected at the last poll and is not known to be slow to reply. */
     boolean isServerResponsive() {
         return isConnected && !isServerSlow;
     }
@@ -129,7 +141,7 @@ final class Prefetcher {
     // ----------------------------------------------------------------------------------------------------
 
     /**
-     * Saves a new extent with a placement from stock; null if there is none.
+     * Saves and returns a new extent with a placement from stock. Returns null if none is in stock.
      *
      * @throws IOException if the table fails; the placement stays in stock.
      */
@@ -154,12 +166,15 @@ final class Prefetcher {
         onDemand(kind, policy, 1, timeNs);
     }
 
-    /** The PERFORMANCE tier has refused an extent, which now needs this kind. */
+    /** Records demand for the given CAPACITY kind, after the PERFORMANCE tier has refused an allocation. */
     void onFallback(final ExtentKind kind, final ExtentPolicy policy) {
         onDemand(kind, policy, 1, nowNs);
     }
 
-    /** Returns the stock of the policy's first kind; null if there can be none. */
+    /**
+     * Creates or keeps alive the stock for a policy's new extents, and returns it. Returns null if prefetching is off
+     * or there are too many stocks.
+     */
     @Nullable
     Stock warmUp(final ExtentPolicy policy, final long timeNs) {
         final ExtentKind first = policy.performance() == null ? policy.capacity() : policy.performance();
@@ -195,7 +210,10 @@ final class Prefetcher {
         return stock;
     }
 
-    /** What the PERFORMANCE tier cannot provide for a tiered policy is stocked in the CAPACITY tier. */
+    /**
+     * Adds the shortfall of each PERFORMANCE stock to the demand of the CAPACITY stocks that its tiered policies fall
+     * back to.
+     */
     private void planFallbacks(final List<Stock> all) {
         all.forEach(stock -> stock.substituted = 0);
         for (final Stock stock : all) {
@@ -286,7 +304,10 @@ final class Prefetcher {
         return sent;
     }
 
-    /** Of the stocks that can be refilled now, the one with the smallest share of its target. */
+    /**
+     * Returns the stock that lacks the largest share of its target, among those that can be refilled now; null if there
+     * is none.
+     */
     private @Nullable Stock emptiest(final long extentsLeft, final long bytesLeft) {
         Stock found = null;
         for (final Stock stock : stocks.values()) {
@@ -316,7 +337,7 @@ final class Prefetcher {
                 stock.check.onFingerprint(fingerprint);
             }
         }
-        // A kind that cannot be granted has no fingerprint at any level.
+        // A kind that cannot be granted has no fingerprint at any feature level.
         serverChecksPlacements = fingerprint != 0 || (serverChecksPlacements && extents == 0);
         isServerSlow = false;
         isPlanDue = true;
@@ -358,7 +379,7 @@ final class Prefetcher {
         return ReserveAction.PREFETCH;
     }
 
-    /** A refill was refused, or its reply is lost. The next report frees what it may have reserved. */
+    /** Handles a refill that was refused or whose reply was lost. The next space report frees whatever it reserved. */
     void onFailed(final long correlationId) {
         end(correlationId).refillFromNs = nowNs + AFTER_FAILURE_NS;
         reports.want();
@@ -413,9 +434,10 @@ final class Prefetcher {
     }
 
     /**
-     * An extent of the application was refused. If space is lacking, this releases the stocks that may hold it: the server does not know yet of all of them.
+     * Releases the stocks of a tier and pool if an allocation there was refused for lack of space. The server may not
+     * know of all these stocks yet.
      *
-     * @return whether space is on its way back.
+     * @return whether space is about to be freed, so that a retry may succeed.
      */
     boolean makesSpace(final ExtentKind kind, final Reason reason) {
         if (reason != Reason.CHUNKS_FULL
@@ -427,7 +449,7 @@ final class Prefetcher {
         boolean isRefilling = false;
         for (final Stock stock : stocks.values()) {
             final ExtentKind held = stock.key.kind();
-            // The default pool has an id too.
+            // Pool 0 means the default pool, which the other kind may name by its real id.
             if (held.tier() == kind.tier() && (held.pool() == kind.pool() || held.pool() == 0 || kind.pool() == 0)) {
                 release(stock, stock.placements.size());
                 stock.refillFromNs = nowNs + AFTER_RELEASE_NS;
@@ -443,7 +465,10 @@ final class Prefetcher {
         }
     }
 
-    /** Does not wait for the server's check: a stop check is answered right after this, and older servers check nothing. */
+    /**
+     * Drops the placements on chunks that no longer accept segments. This cannot wait for the server's placement check:
+     * a stop check is answered right afterwards, and older servers check no placements.
+     */
     private void dropUnusable() {
         for (final Stock stock : stocks.values()) {
             final Tier tier = stock.key.kind().tier();

@@ -15,12 +15,18 @@ final class RepairJob {
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(8);
 
-    /** The pauses of so many failures outlast a daemon's restart, and the time after which a dead one counts as silent. */
+    /**
+     * After this many failures a stale segment is rebuilt on another chunk. Their backoffs together outlast a daemon's
+     * restart and the session timeout of a dead one.
+     */
     private static final int FAILURES_BEFORE_ELSEWHERE = 8;
 
     private static final int FAILURES_TO_TELL = 5;
 
-    /** Before a repair may leave its tier: a report, or the release of a stock, may still make space there. */
+    /**
+     * How long a repair must lack a destination before it may change tier. A space report or the release of a stock may
+     * still free space in its own tier.
+     */
     static final long BLOCKED_AFTER_NS = TimeUnit.SECONDS.toNanos(3);
 
     final long extent;
@@ -34,7 +40,7 @@ final class RepairJob {
     @Nullable
     Copy copy;
 
-    /** Of a picked move, the policy that it was asked for with. */
+    /** For a balance, spread or locality move, the extent's policy when the move was requested. */
     ExtentPolicy policy = ExtentPolicy.NONE;
 
     long destinationIncarnation;
@@ -43,23 +49,23 @@ final class RepairJob {
     long failedAtNs;
     int avoided;
 
-    /** Moves off leaving chunks that were queued because this job has no destination. */
+    /** Moves of the extent's other segments off draining chunks, queued because this job has no destination. */
     final List<Reposition> beside = new ArrayList<>();
 
-    /** Of such a move, the job that it overtakes. */
+    /** If this job is a sibling move, the job without a destination that it overtakes; otherwise null. */
     @Nullable
     RepairJob overtaken;
 
-    /** A move has overtaken this job, so balance need not wait for it. */
+    /** Whether a move has overtaken this job, so that balancing need not wait for it. */
     boolean isOvertaken;
 
     int failuresBeside;
 
-    /** Since when the server has had no destination for it; null after a grant. */
+    /** When the server first had no destination for this job; reset to null when a copy starts. */
     @Nullable
     Long refusedSinceNs;
 
-    /** The server keeps choosing the chunk to which copies fail, so it has no other. */
+    /** Whether the server keeps choosing the chunk to which copies fail, which implies that it has no other. */
     boolean hasOnlyFailingDestination;
 
     RepairJob(final long extent) {
@@ -67,8 +73,8 @@ final class RepairJob {
     }
 
     /**
-     * Those that the server chose. It does not know that a source cannot be read, and would choose it for ever: so after each failure the others take their turn, though
-     * the slots stay where it put them.
+     * Returns the chunks to read from, initially those that the server chose. The server does not know of read errors
+     * and would keep choosing the same, so the sources rotate with each failure. The slots stay on the server's choice.
      */
     List<Integer> sources(final Extent extent, final int[] ranked, final ChunkMap chunks) {
         final RepairPlan planned = Objects.requireNonNull(plan);
@@ -78,7 +84,7 @@ final class RepairJob {
                 .forEach(ids::add);
         Collections.rotate(ids, -failures);
         final Integer moved = planned.chunk();
-        // A segment that moves is read where it stands, or made of the others.
+        // A segment that moves is either read from its own chunk or reconstructed from its siblings.
         final boolean isThere = ids.contains(moved)
                 && (ids.getFirst().equals(moved) || ids.size() <= extent.kind().needed());
         return isThere
@@ -97,7 +103,7 @@ final class RepairJob {
                 && failed.redundancyLeft() >= minRedundancy
                 && failures < FAILURES_BEFORE_ELSEWHERE;
         hasOnlyFailingDestination = failures > FAILURES_BEFORE_ELSEWHERE && destination == avoided;
-        // It may as well be the source that fails, so one failure is not held against a destination.
+        // The source may be at fault, so a single failure does not exclude the destination.
         avoided = mayWait || failures == 1 ? 0 : destination;
     }
 
@@ -109,7 +115,10 @@ final class RepairJob {
         return Math.min(LONGEST_PAUSE_NS, FIRST_PAUSE_NS << Math.min(failures - 1, FAILURES_BEFORE_ELSEWHERE));
     }
 
-    /** Whether its tier has no usable destination. A drain that waits for a chunk in maintenance has one. */
+    /**
+     * Returns whether the extent's tier has no usable destination for this job. A drain that waits for a chunk in
+     * maintenance does not count as blocked.
+     */
     boolean isBlocked(final long nowNs) {
         final boolean isRefused =
                 reposition != null && reposition.lacksDestination() && reposition.reason() != Reason.SPREAD_AWAITED;

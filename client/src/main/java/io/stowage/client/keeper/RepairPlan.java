@@ -7,24 +7,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The next thing to do for an extent. One segment at a time, so that each is placed beside the one before; the first row that fits counts:
+ * The next repair or move of an extent. Segments are handled one at a time, so that each placement takes the previous
+ * one into account. The first matching row applies:
  *
  * <pre>
- *  segment   its chunk                    what is done
- *  stale     is alive, and stays          renewed in its place
- *  any       is lost, or no longer known  rebuilt elsewhere
- *  stale     leaves, or fails to take it  rebuilt elsewhere
- *  stale     is silent or in maintenance  waits for the chunk; rebuilt elsewhere if the extent has less than the minimum redundancy
- *  current   leaves                       moved
+ *  segment  its chunk                       action
+ *  stale    alive and in service            refresh in place
+ *  any      lost or unknown                 rebuild elsewhere
+ *  stale    draining, or copies to it fail  rebuild elsewhere
+ *  stale    unresponsive or in maintenance  wait; rebuild elsewhere if below the minimum redundancy
+ *  current  draining                        move
  * </pre>
  *
- * Where no row fits and all chunks are alive, a segment may be moved for balance, spread or locality. A plan that finds no destination blocks no move of
- * another segment.
+ * If no row matches and all chunks are alive, a segment may be moved for balance, spread or locality. A plan without a
+ * destination does not block moves of other segments.
  *
- * @param chunk          that has the segment now.
- * @param sources        chunks with the other current segments, silent ones too: the new segment keeps away from their failure domains.
- * @param excluded       chunks that cannot be the destination.
- * @param redundancyLeft segments that the extent may still lose, of those that can be read now.
+ * @param chunk the chunk that has the segment now.
+ * @param sources the chunks of the other current segments, including unresponsive ones, because the new segment must
+ *     avoid their failure domains.
+ * @param excluded chunks that cannot be the destination.
+ * @param redundancyLeft how many of its readable segments the extent can still lose.
  */
 record RepairPlan(
         ExtentKind kind,
@@ -34,7 +36,7 @@ record RepairPlan(
         List<Integer> sources,
         List<Integer> excluded,
         int redundancyLeft) {
-    /** In the order of urgency. */
+    /** The operation on the segment, most urgent first. */
     enum Action {
         RENEW,
         REBUILD,
@@ -43,10 +45,10 @@ record RepairPlan(
     }
 
     /**
-     * Null if there is nothing to do now.
+     * Returns the most urgent repair or drain move of an extent, or null if there is nothing to do now.
      *
-     * @param avoided       a chunk to which copies have failed; 0: none.
-     * @param minRedundancy below it, a stale segment does not wait for its chunk.
+     * @param avoided a chunk to which copies have failed, or 0.
+     * @param minRedundancy the redundancy below which a stale segment does not wait for its chunk.
      */
     static @Nullable RepairPlan of(
             final Extent extent, final ChunkMap chunks, final int avoided, final int minRedundancy) {
@@ -64,13 +66,16 @@ record RepairPlan(
         return first == null ? null : of(first, index, extent, chunks, avoided);
     }
 
-    /** Whether all segments are current and reachable, and none needs a repair. */
+    /** Returns whether all segments are current and reachable, and none needs a repair or is on a draining chunk. */
     static boolean isWhole(final Extent extent, final ChunkMap chunks) {
         return extent.segments().stream().allMatch(each -> !each.isStale() && chunks.isAlive(each.chunk()))
                 && of(extent, chunks, 0, 0) == null;
     }
 
-    /** The move of the segment on a chunk; null unless the extent is whole, and stays so without a repair. */
+    /**
+     * Returns a plan to move an extent's segment off a chunk, or null if it has none there or is not
+     * {@link #isWhole intact}.
+     */
     static @Nullable RepairPlan forBalance(final Extent extent, final ChunkMap chunks, final int chunk) {
         return isWhole(extent, chunks) && extent.indexOf(chunk) >= 0
                 ? of(Action.BALANCE, extent.indexOf(chunk), extent, chunks, 0)
@@ -78,9 +83,11 @@ record RepairPlan(
     }
 
     /**
-     * The move of the segment on a chunk while this plan has no destination; null unless that segment is another one, and current. Balance also waits for silent chunks.
+     * Returns a plan to move another segment of the extent while this plan has no destination. Returns null unless that
+     * segment is current and its chunk, {@code from}, is alive. A balance move also waits while a sibling's chunk is
+     * unresponsive but not yet lost.
      *
-     * @param move {@link Action#MOVE} for a chunk that leaves, {@link Action#BALANCE} for one that stays.
+     * @param move {@link Action#MOVE} for a draining chunk, {@link Action#BALANCE} for any other.
      */
     @Nullable
     RepairPlan meanwhile(final Action move, final Extent extent, final ChunkMap chunks, final int from) {
@@ -99,7 +106,9 @@ record RepairPlan(
         return move == Action.BALANCE && isAnyAway ? null : of(move, extent.indexOf(from), extent, chunks, 0);
     }
 
-    /** Segments beyond those that hold all the data; negative where too few can be read. */
+    /**
+     * Returns the number of readable segments beyond those needed to read the extent; negative if there are too few.
+     */
     private static int spare(final Extent extent, final ChunkMap chunks) {
         return (int) extent.currentChunks().stream().filter(chunks::isAlive).count()
                 - extent.kind().needed();
@@ -114,7 +123,8 @@ record RepairPlan(
         for (final Segment segment : extent.segments()) {
             final Chunk chunk = chunks.get(segment.chunk());
             if (chunk != null && !segment.equals(replaced)) {
-                // Told of the lost ones, the server can say whether the data is lost.
+                // If too few segments are readable, lost chunks are listed too, so that the server can report data
+                // loss.
                 final boolean isSource = !segment.isStale() && (!chunk.isLost() || spare < 0);
                 (isSource ? sources : excluded).add(chunk.id());
             }
@@ -142,7 +152,7 @@ record RepairPlan(
         return mayWait ? null : Action.REBUILD;
     }
 
-    /** Whether it replaces a segment that is current and not lost. */
+    /** Returns whether this plan replaces a segment that is current and not lost. */
     boolean isMove() {
         return action == Action.MOVE || action == Action.BALANCE;
     }

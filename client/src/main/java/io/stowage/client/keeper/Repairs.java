@@ -22,24 +22,28 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out {@link RepairPlan}s: asks for space and slots, has the application copy, and stores the result. Whatever happens to an extent meanwhile, it is looked
- * up again before each step.
+ * Executes {@link RepairPlan}s: reserves space and slots, has the application copy the segment, and saves the result.
+ * The extent may change at any time, so it is looked up again before each step.
  *
  * <pre>
  *  review --plan--&gt; queued --granted, the plan still holds--&gt; copying --the copy is up to date--&gt; stored --&gt; review
  *     ^---------------+---- another plan ---------------------------+---- failed: after a pause
  * </pre>
  *
- * A move for balance, spread or locality becomes a job only when it is granted, so that no repair waits behind it in the queue. Only its picker tries it again.
+ * A move for balance, spread or locality becomes a job only when it is granted, so that no repair waits behind it in
+ * the queue. Only the move picker retries it.
  *
- * <p>While a job has no destination it stays in the queue, and moves of the extent's other segments wait beside it. Whichever is granted first runs; one copy of an
- * extent runs at a time.
+ * <p>A job without a destination stays queued, and moves of the extent's other segments (sibling moves) are queued as
+ * well. Whichever is granted first runs; an extent has only one running copy at a time.
  */
 final class Repairs implements MovableSegments {
     private static final int REVIEWS_PER_POLL = 256;
     private static final long SOON_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Then it is tried again: there may be no other chunk. */
+    /**
+     * How long a destination is avoided after failed copies. It is then tried again, because there may be no other
+     * chunk.
+     */
     private static final long AVOIDED_NS = TimeUnit.SECONDS.toNanos(20);
 
     private final Parts parts;
@@ -48,7 +52,7 @@ final class Repairs implements MovableSegments {
     private final Calls calls;
     private final Leftovers leftovers;
 
-    /** Gets the id of a chunk whose disk may not have what the table says. */
+    /** Receives the id of each chunk whose disk may lack segments that the table expects. */
     private final IntConsumer doubts;
 
     private final Agenda<Long> reviews = new Agenda<>();
@@ -75,17 +79,17 @@ final class Repairs implements MovableSegments {
         leftovers = parts.leftovers();
     }
 
-    /** Whether an extent is whole, and no copy of it runs or is due. */
+    /** Returns whether an extent is intact and has no running or queued copy. */
     boolean isIdle(final Extent extent) {
         return !jobs.containsKey(extent.id()) && !isCopying(extent.id()) && RepairPlan.isWhole(extent, chunks);
     }
 
-    /** Sets who gets the id of each extent whose repair is {@link #blockedPlan blocked}. */
+    /** Sets the listener that receives the id of each extent whose repair may be {@link #blockedPlan blocked}. */
     void listen(final LongConsumer listener) {
         blockedListener = listener;
     }
 
-    /** The repair that an extent needs, if its tier has no destination for it. */
+    /** Returns the repair that an extent needs if its tier has no destination for it, or else null. */
     @Nullable
     RepairPlan blockedPlan(final Extent extent) {
         final RepairJob job = jobs.get(extent.id());
@@ -108,7 +112,10 @@ final class Repairs implements MovableSegments {
         return RepairPlan.of(extent, chunks, job.avoided, parts.settings().minRedundancy);
     }
 
-    /** Something has changed about an extent, or about one of its chunks. */
+    /**
+     * Schedules a check of whether an extent needs a repair, and withdraws its queued balance, spread or locality move.
+     * Called when the extent or one of its chunks changes.
+     */
     void review(final long extent, final long atNs) {
         reviews.add(extent, atNs);
         if (picker != null) {
@@ -116,7 +123,7 @@ final class Repairs implements MovableSegments {
         }
     }
 
-    /** A read from a chunk has failed. */
+    /** Requests a comparison of a chunk's disk with the table, because a read from it may have failed. */
     void doubt(final int chunk) {
         doubts.accept(chunk);
     }
@@ -165,7 +172,10 @@ final class Repairs implements MovableSegments {
                 : RepairPlan.forBalance(extent, chunks, chunk);
     }
 
-    /** Null unless the extent's job is up to date, and has no destination. */
+    /**
+     * Plans the move of an extent's segment off a chunk while the repair of another segment waits. Returns null unless
+     * that repair's plan is up to date and has no destination.
+     */
     private @Nullable RepairPlan planBeside(final RepairPlan.Action move, final Extent extent, final int chunk) {
         final RepairJob job = jobs.get(extent.id());
         if (job == null || job.reposition == null || !job.reposition.lacksDestination() || isCopying(extent.id())) {
@@ -185,7 +195,7 @@ final class Repairs implements MovableSegments {
         try {
             queueBeside(protocol, job);
         } catch (final TableUnavailableException _) {
-            // The request is repeated, and so is its refusal.
+            // The request will be repeated, and its next refusal leads here again.
         }
     }
 
@@ -208,7 +218,7 @@ final class Repairs implements MovableSegments {
         }
     }
 
-    /** One that has been asked for stays, and is taken back by a later review. */
+    /** Removes a job's sibling moves from the queue. One whose request has been sent stays until a later review. */
     private void withdrawBeside(final ExtentProtocol protocol, final RepairJob job) {
         job.beside.removeIf(
                 move -> jobOf(move).reposition == null || protocol.repositions().remove(move));
@@ -222,7 +232,7 @@ final class Repairs implements MovableSegments {
         granted.add(reposition);
     }
 
-    /** A reposition has lost its slots. */
+    /** Cancels the running copy of a reposition that has lost its slots. */
     void cancel(final long number) {
         running.onSlotsLost(number);
     }
@@ -231,12 +241,12 @@ final class Repairs implements MovableSegments {
         return parts.copying().contains(extent) || books.table().isInDoubt(extent);
     }
 
-    /** Extents for which a copy runs, waits for its turn, or is tried again. */
+    /** Returns the number of extents whose copy is running, queued or waiting for a retry. */
     int count() {
         return jobs.size();
     }
 
-    /** Extents whose copies fail again and again, by the chunk of the last try. */
+    /** Returns the number of extents whose copies keep failing, by the destination chunk of the last attempt. */
     Map<Integer, Long> failing() {
         return failing.values().stream().collect(Collectors.groupingBy(chunk -> chunk, Collectors.counting()));
     }
@@ -301,7 +311,7 @@ final class Repairs implements MovableSegments {
                 return;
             }
             if (!protocol.repositions().remove(job.reposition)) {
-                // It has been asked for.
+                // The request has already been sent and cannot be withdrawn.
                 review(job.extent, nowNs + SOON_NS);
                 return;
             }
@@ -323,7 +333,10 @@ final class Repairs implements MovableSegments {
         }
     }
 
-    /** False if it has to wait. */
+    /**
+     * Starts the copy for a granted reposition, or releases the grant if its plan is outdated. Returns false if the
+     * copy must wait for a deletion in flight.
+     */
     private boolean begin(final ExtentProtocol protocol, final Reposition reposition) {
         final RepairJob job = jobOf(reposition);
         final Extent extent = books.extent(job.extent);
@@ -334,7 +347,7 @@ final class Repairs implements MovableSegments {
             return true;
         }
         if (leftovers.isDeleting(job.extent)) {
-            // A deletion that overtook the copy would take the new segment.
+            // A deletion in flight could arrive after the copy and remove the new segment.
             return false;
         }
         final List<Chunk> sources = job.sources(extent, reposition.readFrom(), chunks).stream()
@@ -364,7 +377,7 @@ final class Repairs implements MovableSegments {
     private @Nullable RepairPlan planAgain(final RepairJob job, final Reposition reposition, final Extent extent) {
         final int chunk = Objects.requireNonNull(job.plan).chunk();
         if (isPicked(reposition)) {
-            // The server has judged the move by the node and zone of that time.
+            // The server granted the move for the node and zone that the policy had at the time of the request.
             final ExtentPolicy policy = parts.policy(extent);
             return policy.attachedNode() == job.policy.attachedNode()
                             && policy.preferredZone() == job.policy.preferredZone()
@@ -389,7 +402,7 @@ final class Repairs implements MovableSegments {
         }
         if (extent == null
                 || generation < extent.generation()
-                // The comparison that follows a restart has not looked for this segment.
+                // The disk comparison after the destination's restart did not check this segment.
                 || chunks.incarnation(reposition.destination()) != job.destinationIncarnation
                 || !copy.sources().stream().allMatch(source -> extent.isCurrentOn(source.id()))) {
             fail(protocol, job, reposition, copy);
@@ -400,13 +413,15 @@ final class Repairs implements MovableSegments {
         final boolean replacesCopy = job.plan.isMove() || (extent.isCurrentOn(replaced) && chunks.isAlive(replaced));
         if (replacesCopy
                 && (protocol.isInMaintenance(reposition.destination()) || !chunks.isAlive(reposition.destination()))) {
-            // Its node may have been cleared to stop, on the strength of the segment that this one would replace.
+            // The destination's node may have been cleared to stop on the basis of the segment that this copy would
+            // replace.
             protocol.endReposition(reposition, false);
             end(job, nowNs);
             leftovers.add(segment(copy, reposition.destination(), 0), nowNs);
             return;
         }
-        // A shard with an unfinished write cannot renew the others, as a replica can: it must not make them stale.
+        // Unlike a replica, a shard with an unfinished write cannot refresh its siblings, so its generation must not
+        // make them stale.
         final long saved = extent.kind().dataShards() == 0 ? generation : extent.generation();
         try {
             books.replace(protocol, extent, copy.index(), saved, reposition, isStored -> {

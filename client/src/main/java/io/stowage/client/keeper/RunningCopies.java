@@ -9,10 +9,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The copies in progress. Cancels those that cannot succeed, and moves that would hold up a repair. */
 final class RunningCopies {
-    /** Bridges the gap between one rebuild and the grant of the next. */
+    /**
+     * How long rebuilding still counts as active after a rebuild ends. This bridges the gap until the next one is
+     * granted.
+     */
     private static final long REBUILD_GAP_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** @param isRebuild false for one that keeps failing, which must not hold up other work. */
+    /**
+     * A copy in progress, with the number of its reposition.
+     *
+     * @param isRebuild whether it is a rebuild to which other work yields; false for one that keeps failing.
+     */
     private record Running(long number, Copy copy, boolean isMove, boolean isRebuild) {}
 
     private final Map<Long, Running> byExtent = new HashMap<>();
@@ -46,7 +53,10 @@ final class RunningCopies {
                 || (each.isMove && each.copy.extent().isCurrentOn(chunk)));
     }
 
-    /** Cancels the copy of a deleted extent, and the move of one that has got a stale segment. */
+    /**
+     * Cancels an extent's running copy if the extent was deleted, or if the copy is a move and a segment has become
+     * stale.
+     */
     void review(final long id, final Books books) {
         final Running running = byExtent.get(id);
         if (running != null) {

@@ -7,11 +7,11 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The extents in the PERFORMANCE tier that may sink, least recently used first. An access only notes its time; the extent takes its new place in the order when a
- * pass reaches the old one.
+ * Orders the extents that may sink from the PERFORMANCE tier, least recently used first. An access only records its
+ * time; the extent is re-sorted when a scan reaches its old position.
  */
 final class SinkCandidates {
-    /** {@link #next} has done a step without finding an extent. */
+    /** Returned by {@link #next} for a step that only re-sorted an extent. */
     static final Candidate SKIPPED = new Candidate(0, new Pool(), 0, 0);
 
     static final class Candidate {
@@ -21,7 +21,7 @@ final class SinkCandidates {
         private long usedAtNs;
         private long sortedAtNs;
 
-        /** The mildest mode in which it was due when it was last reviewed or used. */
+        /** The least aggressive mode in which the extent was due to sink, as of its last review or access. */
         private DrainMode dueFrom = DrainMode.FAST;
 
         private Candidate(final long extent, final Pool pool, final long bytes, final long usedAtNs) {
@@ -38,10 +38,10 @@ final class SinkCandidates {
                 ? Long.compare(one.extent, other.extent)
                 : Long.signum(one.sortedAtNs - other.sortedAtNs));
 
-        /** By {@link Candidate#dueFrom}. */
+        /** The nominal bytes of the candidates, indexed by {@link Candidate#dueFrom}. */
         private final long[] bytes = new long[DrainMode.FAST.value() + 1];
 
-        /** Where the current pass is; null at its start. */
+        /** The position of the current scan; null at its start. */
         private @Nullable Candidate cursor;
     }
 
@@ -78,7 +78,7 @@ final class SinkCandidates {
         }
     }
 
-    /** Returns false if the extent is no candidate. */
+    /** Records an access. Returns false if the extent is not a candidate. */
     boolean touch(final long extent, final long nowNs) {
         final Candidate candidate = candidates.get(extent);
         if (candidate != null) {
@@ -93,7 +93,10 @@ final class SinkCandidates {
         return candidate != null && dueFrom(candidate, nowNs).value() <= mode.value();
     }
 
-    /** One step of the pass over a pool: an extent that is due, {@link #SKIPPED}, or null at the end, after which the next pass begins. */
+    /**
+     * Advances the scan of a pool by one step. Returns an extent that is due to sink, {@link #SKIPPED}, or null at the
+     * end, after which the scan restarts.
+     */
     @Nullable
     Candidate next(final int poolId, final DrainMode mode, final long nowNs) {
         final Pool pool = pools.computeIfAbsent(poolId, _ -> new Pool());
@@ -109,17 +112,20 @@ final class SinkCandidates {
             pool.cursor = null;
             return null;
         }
-        // A copy, because the candidate may change its place.
+        // Use a copy, because the candidate may be re-sorted.
         pool.cursor = new Candidate(next.extent, pool, 0, next.sortedAtNs);
         return next;
     }
 
-    /** The next pass begins with the least recently used extent. */
+    /** Restarts a pool's scan at the least recently used extent. */
     void rewind(final int poolId) {
         pools.computeIfAbsent(poolId, _ -> new Pool()).cursor = null;
     }
 
-    /** Exact in {@link DrainMode#FAST}. In the other modes it lacks the extents that have become idle since their last review. */
+    /**
+     * Returns the nominal bytes of a pool that are due to sink in a mode. The result is exact for
+     * {@link DrainMode#FAST}; in other modes it omits extents that have become idle since their last review.
+     */
     long bytesDue(final int poolId, final DrainMode mode) {
         final Pool pool = pools.get(poolId);
         long bytes = 0;

@@ -9,14 +9,17 @@ import java.util.concurrent.TimeUnit;
 
 /** The prefetched placements of one extent kind and locality, and the demand for them. */
 final class Stock {
-    /** The minimum size, and the usual minimum of a refill. */
+    /** The minimum size of a stock in use, and the usual minimum of a refill, in placements. */
     static final int BATCH = 64;
 
     private static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long IDLE_NS = TimeUnit.HOURS.toNanos(1);
 
     record Key(ExtentKind kind, int node, int zone) {
-        /** An erasure code has no local replica. */
+        /**
+         * Returns the key of the stock for a kind and policy. The attached node is ignored for an erasure code, which
+         * has no local replica.
+         */
         static Key of(final ExtentKind kind, final ExtentPolicy policy) {
             return new Key(kind, kind.dataShards() == 0 ? policy.attachedNode() : 0, policy.preferredZone());
         }
@@ -27,10 +30,10 @@ final class Stock {
     final Placements placements;
     final StockCheck check;
 
-    /** The CAPACITY stocks of the tiered policies that use this one. */
+    /** The keys of the CAPACITY stocks to which tiered policies fall back from this stock. */
     final Set<Key> fallbacks = new LinkedHashSet<>();
 
-    /** What it holds in place of PERFORMANCE stocks that cannot be filled. */
+    /** The number of placements that this stock should hold in place of PERFORMANCE stocks that cannot be filled. */
     long substituted;
 
     /** The extents that the application wants to have in stock at all times, by policy and in total. */
@@ -38,10 +41,10 @@ final class Stock {
 
     private long minimum;
 
-    /** Its share of the limits. */
+    /** The number of placements to hold: this stock's share of the server's allowance and the configured limits. */
     int target;
 
-    /** Extents of the refills in flight. */
+    /** The number of placements requested by refills in flight. */
     int requested;
 
     long refillFromNs;
@@ -60,7 +63,7 @@ final class Stock {
         windowFromNs = nowNs;
     }
 
-    /** Of all segments of one placement. */
+    /** Returns the nominal size of all segments of one placement. */
     long extentBytes() {
         return Math.min(key.kind.segmentBytes(), Long.MAX_VALUE / Long.SIZE) * key.kind.segments();
     }
@@ -70,7 +73,7 @@ final class Stock {
         inWindow += extents;
     }
 
-    /** The number of extents that are allocated during an outage. */
+    /** Returns the number of extents that are allocated at the given rate during an outage, rounded up. */
     static int covering(final double extentsPerSecond, final Duration outage) {
         if (!Double.isFinite(extentsPerSecond) || extentsPerSecond < 0 || outage.isNegative()) {
             throw new IllegalArgumentException("the rate and the outage must be finite and not negative, found "
@@ -84,7 +87,10 @@ final class Stock {
         minimum += extents - (before == null ? 0 : before);
     }
 
-    /** What its fallbacks must hold if it gets only so many placements. Each of the two may be a batch below its target. */
+    /**
+     * Returns how many placements a fallback stock must hold if this stock can get only {@code obtainable}. If the
+     * application has set a minimum, one batch is added, because both stocks may be a batch below their targets.
+     */
     long shortfall(final long obtainable, final long nowNs) {
         final long lacking = Math.max(0, wanted(nowNs) - obtainable);
         return lacking > 0 && minimum > 0 ? lacking + BATCH : lacking;
@@ -94,7 +100,10 @@ final class Stock {
         return new StockStatus(key.kind, key.node, key.zone, placements.size(), target, wanted(nowNs));
     }
 
-    /** The size that recent demand and the application call for; 0 if neither needs it any more. */
+    /**
+     * Returns the number of placements that recent demand, fallbacks and the application's minimum call for; 0 if the
+     * stock is no longer needed.
+     */
     long wanted(final long nowNs) {
         if (nowNs - windowFromNs >= WINDOW_NS) {
             windowFromNs = nowNs;
@@ -102,11 +111,11 @@ final class Stock {
             inWindow = 0;
         }
         final long demand = nowNs - usedAtNs >= IDLE_NS ? 0 : Math.max(BATCH, 2 * Math.max(inWindow, inLastWindow));
-        // A refill waits until a batch is missing.
+        // Add a batch to the minimum, because a refill starts only when a batch is missing.
         return Math.max(demand, substituted + (minimum == 0 ? 0 : minimum + BATCH));
     }
 
-    /** How many placements to request; 0 until a batch is missing. */
+    /** Returns how many placements to request; 0 until enough are missing for the smallest refill. */
     int missing() {
         final int missing = target - placements.size() - requested;
         return missing >= smallestRefill() ? missing : 0;
@@ -116,7 +125,10 @@ final class Stock {
         return Math.clamp(target / 2, 1, BATCH);
     }
 
-    /** How many placements to release; 0 unless it exceeds the target by half, so that a refill never causes a release. */
+    /**
+     * Returns how many placements to release. This is 0 unless the stock exceeds its target by more than half, so that
+     * a refill never causes a release.
+     */
     int surplus() {
         final int surplus = placements.size() - target;
         return surplus > target / 2 ? surplus : 0;

@@ -7,7 +7,10 @@ import java.util.BitSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Has the server check the placements of one stock, oldest first: each after its refill, and all when the server's fingerprint changes. */
+/**
+ * Queries whether the server would still grant the placements of one stock, oldest first. Each placement is checked
+ * after its refill, and all are checked when the server's fingerprint of the placement conditions changes.
+ */
 final class StockCheck {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long NONE = 0;
@@ -36,7 +39,10 @@ final class StockCheck {
                 key.zone());
     }
 
-    /** Starts a pass, unless one is running: restarting it would starve the newer placements while the cluster keeps changing. */
+    /**
+     * Starts a pass over the unchecked placements, or over all if the fingerprint has changed. A running pass is not
+     * restarted, because that would starve the newer placements while the cluster keeps changing.
+     */
     void onFingerprint(final long current) {
         if (current != 0 && remaining() <= 0) {
             if (current != fingerprint) {
@@ -48,7 +54,10 @@ final class StockCheck {
         }
     }
 
-    /** The placements were renumbered, or the session was lost. The next fingerprint starts a full pass. */
+    /**
+     * Abandons the current pass, after placements were renumbered or the session was lost. The next fingerprint starts
+     * a full pass.
+     */
     void reset() {
         fingerprint = 0;
         end = 0;

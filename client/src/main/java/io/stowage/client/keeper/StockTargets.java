@@ -32,7 +32,10 @@ final class StockTargets {
         this.settings = settings;
     }
 
-    /** Returns the kind that the query was for; null if the reply is no longer awaited. */
+    /**
+     * Records how many placements the server allows. Returns the kind that the query was for, or null if the reply is
+     * no longer awaited.
+     */
     @Nullable
     ExtentKind onAllowance(final long correlationId, final long extents) {
         for (final Map.Entry<ExtentKind, Allowance> entry : allowances.entrySet()) {
@@ -48,7 +51,7 @@ final class StockTargets {
         return null;
     }
 
-    /** Queries in flight are lost, and are repeated as soon as there is a session. */
+    /** Abandons the queries in flight, so that they are repeated as soon as there is a session. */
     void onDisconnected(final long nowNs) {
         for (final Allowance allowance : allowances.values()) {
             allowance.awaited = NONE;
@@ -56,7 +59,10 @@ final class StockTargets {
         }
     }
 
-    /** How many of the placements that a stock wants the server withholds. */
+    /**
+     * Returns how many placements a fallback stock must hold because this stock cannot be filled; 0 while the server's
+     * allowance is unknown.
+     */
     long shortfall(final Stock stock, final long nowNs) {
         final Allowance allowance = allowances.get(stock.key.kind());
         if (allowance == null || !allowance.isKnown) {
@@ -66,7 +72,7 @@ final class StockTargets {
                 nowNs - stock.refillFromNs < 0 ? stock.placements.size() : Math.round(allowed(stock, nowNs)), nowNs);
     }
 
-    /** Nothing is allowed until the server has answered a new query. */
+    /** Discards all allowances, so that no stock is refilled until the server has answered a new query. */
     void forget() {
         allowances.clear();
     }

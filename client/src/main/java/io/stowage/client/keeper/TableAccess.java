@@ -10,20 +10,29 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All calls to the application's table after startup. A read that fails throws {@link TableUnavailableException}.
+ * Wraps all calls to the application's extent table after startup, and handles their exceptions. A failed read throws
+ * {@link TableUnavailableException}.
  *
- * <p>A write that throws anything but an {@link IOException} may have been stored, in memory, on disk or both. Its extent is then <i>in doubt</i> and cannot be
- * read, so nothing of it is copied or deleted. The doubt ends when whatever the table returns for the extent has been saved again.
+ * <p>A write that throws an exception other than {@link IOException} may have been stored in memory, on disk or both.
+ * Its extent is then <i>in doubt</i> and cannot be read, so none of its segments is copied or deleted. This is resolved
+ * by reading the extent back and saving the result again.
  */
 final class TableAccess {
     private static final int RESOLVED_PER_POLL = 16;
 
-    /** Called exactly once for each write: before that returns or throws, or when its doubt ends. */
+    /**
+     * Receives whether a write was stored. Called exactly once: before the write returns or throws, or, for a write in
+     * doubt, when that is resolved.
+     */
     interface Outcome {
         void onKnown(boolean isStored);
     }
 
-    /** @param written null for a removal. */
+    /**
+     * A write to the table whose outcome is unknown.
+     *
+     * @param written the extent that was being saved; null for a removal.
+     */
     private record Doubt(@Nullable Extent written, Exception cause, Outcome outcome) {}
 
     private final ExtentTable table;
@@ -31,7 +40,10 @@ final class TableAccess {
     private final Long2ObjectHashMap<Doubt> doubts = new Long2ObjectHashMap<>();
     private final Agenda<Long> retries = new Agenda<>();
 
-    /** Doubts since the last poll. One may arise before the first, when the time is not known. */
+    /**
+     * Extents that came into doubt since the last poll. The next poll schedules them, because the time is not known
+     * before the first.
+     */
     private final Queue<Long> unscheduled = new ArrayDeque<>();
 
     private Consumer<Extent> resolved = _ -> {};
@@ -41,7 +53,7 @@ final class TableAccess {
         this.calls = calls;
     }
 
-    /** Sets who gets each extent that is no longer in doubt. */
+    /** Sets the listener that receives each existing extent whose write in doubt has been resolved. */
     void listen(final Consumer<Extent> listener) {
         resolved = listener;
     }
@@ -71,7 +83,10 @@ final class TableAccess {
         return lookUp(id);
     }
 
-    /** For a change that the application requests. It does not wait for the next retry to resolve a doubt. */
+    /**
+     * Looks up an extent that the application wants to change, or returns null if it does not exist. A write in doubt
+     * is resolved first, without waiting for the next retry.
+     */
     @Nullable
     Extent extentToChange(final long id) throws IOException {
         try {
@@ -103,7 +118,9 @@ final class TableAccess {
         }
     }
 
-    /** For work that must go on without a policy's preferences. */
+    /**
+     * Returns an extent's policy, or the empty policy if the table throws. Used for work that must proceed regardless.
+     */
     ExtentPolicy policyOrNone(final Extent extent) {
         try {
             return policy(extent);
@@ -130,9 +147,10 @@ final class TableAccess {
     }
 
     /**
-     * Saves a new extent. Unless this throws, the extent needs its space, but it may be in doubt.
+     * Saves a new extent. If this returns normally, the extent is stored or in doubt, and the caller must keep its
+     * space reserved.
      *
-     * @param undo gets an extent in doubt that turns out not to be stored.
+     * @param undo called if an extent in doubt turns out not to be stored.
      */
     void insert(final Extent extent, final Consumer<Extent> undo) throws IOException {
         try {
@@ -141,7 +159,7 @@ final class TableAccess {
             throw notStored;
         } catch (final Exception failure) {
             if (isKnownAbsent(extent.id())) {
-                // Should it appear after a restart, it has no data, and is counted then.
+                // If the extent appears after a restart, it has no data, and its space is counted then.
                 throw new IOException(failure);
             }
             calls.reportThrottled("save extent " + extent.id(), failure);
@@ -161,7 +179,10 @@ final class TableAccess {
         }
     }
 
-    /** Changes an extent, or removes it if given null. */
+    /**
+     * Saves a changed extent, or removes it if {@code extent} is null. An unchecked exception from the table leaves the
+     * extent in doubt, and is rethrown as an {@link IOException}.
+     */
     void write(final long id, final @Nullable Extent extent, final Outcome outcome) throws IOException {
         try {
             store(id, extent);
@@ -175,7 +196,10 @@ final class TableAccess {
         outcome.onKnown(true);
     }
 
-    /** Makes durable what the table has just returned. A failure of that changes no segment, so it raises no doubt. */
+    /**
+     * Saves an extent that the table has just returned, to make it durable. No segment changes, so a failure does not
+     * put the extent in doubt.
+     */
     void saveAgain(final Extent extent) {
         try {
             store(extent.id(), extent);
@@ -237,7 +261,10 @@ final class TableAccess {
         }
     }
 
-    /** The application may have raised the generation meanwhile. */
+    /**
+     * Returns whether the extent read back matches the write. The generation is ignored, because the application may
+     * have raised it meanwhile.
+     */
     private static boolean isStored(final @Nullable Extent written, final @Nullable Extent found) {
         return written == null
                 ? found == null

@@ -2,7 +2,10 @@ package io.stowage.client.keeper;
 
 import java.util.concurrent.TimeUnit;
 
-/** The table cannot answer for an extent now. The cause has been reported; whoever catches this retries later. */
+/**
+ * Thrown when a call to the extent table fails or the extent is in doubt. The cause has already been reported; the
+ * caller retries later.
+ */
 final class TableUnavailableException extends RuntimeException {
     static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 

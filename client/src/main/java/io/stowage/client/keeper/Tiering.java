@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides which extents are converted, and when: by their policies, their accesses and the modes of their pools. */
 final class Tiering implements Conversions.Planner {
-    /** For each queue and pool in one round. Rounds are a tick apart unless a conversion makes progress, so blocked extents cost little. */
+    /**
+     * The maximum number of extents examined for each queue and pool in one round. Rounds are a tick apart unless a
+     * conversion makes progress, so blocked extents cost little.
+     */
     private static final int LOOKS_PER_ROUND = 64;
 
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -32,10 +35,13 @@ final class Tiering implements Conversions.Planner {
     private final SinkCandidates candidates;
     private final AccessHistory history;
 
-    /** Extents that are hot, cannot be repaired in their tier, or differ from their policy. Those that may sink for lack of space are among the candidates instead. */
+    /**
+     * The queues of extents that are hot, cannot be repaired in their tier, or differ from their policy. Extents that
+     * may sink to free space are in {@link #candidates} instead.
+     */
     private final Map<Lane, Agenda<Long>> due = new LinkedHashMap<>();
 
-    /** All that ever had a candidate or a conversion. */
+    /** The ids of all pools that ever had a sink candidate or a conversion. */
     private final Set<Integer> pools = new TreeSet<>();
 
     private long sunk;
@@ -74,12 +80,15 @@ final class Tiering implements Conversions.Planner {
         return modes;
     }
 
-    /** Returns true if the extent should be reviewed. */
+    /** Records an access. Returns true if the extent is hot and should be considered for elevation. */
     boolean touch(final long extent, final long timeNs) {
         return !candidates.touch(extent, timeNs) && history.touch(extent, timeNs);
     }
 
-    /** An extent or its policy may have changed; null if it was deleted. */
+    /**
+     * Re-evaluates whether an extent needs a conversion, after a possible change of the extent or its policy.
+     * {@code extent} is null if it was deleted.
+     */
     void review(final long id, final @Nullable Extent extent, final ExtentPolicy policy, final long timeNs) {
         nowNs = timeNs;
         conversions.review(id, extent);
@@ -111,7 +120,10 @@ final class Tiering implements Conversions.Planner {
                 || (plan.cause() == Cause.DRAIN && !plan.chunks().stream().allMatch(this::isSound));
     }
 
-    /** Whether a segment is safe on a chunk while its drain waits. */
+    /**
+     * Returns whether a segment can safely stay on a chunk while a drain waits: the chunk reports no error, and is
+     * isolated at most for maintenance.
+     */
     private boolean isSound(final int id) {
         final Chunk chunk = parts.chunks().get(id);
         return chunk != null
@@ -134,7 +146,10 @@ final class Tiering implements Conversions.Planner {
         return ConversionPlan.of(extent, policy, pool, isDue, repairs.blockedPlan(extent));
     }
 
-    /** The pass has skipped less recently used extents meanwhile. */
+    /**
+     * Restarts the pool's scan for extents to sink, because it skipped the least recently used ones while space was
+     * refused.
+     */
     @Override
     public void onUnblocked(final int pool) {
         candidates.rewind(pool);
@@ -145,7 +160,7 @@ final class Tiering implements Conversions.Planner {
         if (isSaved) {
             retries.forget(extent);
         } else {
-            // Also an idle extent gets one review, because its plan may have changed while it had a job.
+            // An idle extent is also queued once, because its plan may have changed while it had a job.
             queue(plan.lane().equals(Lane.IDLE_SINKS) ? new Lane(Cause.POLICY, Step.SINK) : plan.lane())
                     .add(extent, nowNs + RETRY_NS);
         }
@@ -184,7 +199,10 @@ final class Tiering implements Conversions.Planner {
         }
     }
 
-    /** Returns false if the extent must be offered again. */
+    /**
+     * Plans an extent's conversion again and submits it, or moves it to the queue of its new lane. Returns false if the
+     * extent must be offered again later.
+     */
     private boolean offer(final long id, final Lane lane) {
         try {
             final Extent extent = parts.books().extent(id);
@@ -202,7 +220,10 @@ final class Tiering implements Conversions.Planner {
         }
     }
 
-    /** An idle extent waits for its turn among the candidates instead. */
+    /**
+     * Queues an extent in its plan's lane. Idle sinks are not queued, because the scan of the sink candidates finds
+     * them.
+     */
     private void enqueue(final long id, final ConversionPlan plan, final long dueNs) {
         if (!plan.lane().equals(Lane.IDLE_SINKS)) {
             queue(plan.lane()).add(id, dueNs);

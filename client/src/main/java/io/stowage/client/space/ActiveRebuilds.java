@@ -3,12 +3,15 @@ package io.stowage.client.space;
 import java.util.function.IntPredicate;
 import org.agrona.collections.Int2IntCounterMap;
 
-/** Counts the rebuilds of a queue that can make progress, by tier and by one of their sources, which tells their pool. */
+/**
+ * Counts the queued rebuilds that can make progress, by tier and by first source chunk. The source identifies the
+ * rebuild's pool.
+ */
 final class ActiveRebuilds {
     private final Int2IntCounterMap[] bySource = {new Int2IntCounterMap(0), new Int2IntCounterMap(0)};
     private long revision;
 
-    /** Sets whether a segment counts. */
+    /** Updates the counts for one segment, which is counted only if it is active and can make progress. */
     void set(final Reposition segment, final boolean isActive) {
         final int source = isActive && segment.canProgress() ? segment.readable()[0] : 0;
         if (source != segment.countedAt) {

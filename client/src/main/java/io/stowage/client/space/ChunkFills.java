@@ -5,7 +5,7 @@ import io.stowage.codecs.Tier;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2LongHashMap;
 
-/** An estimate of how full the chunks are: the last listing, and the moves that were picked since. */
+/** Estimates how full each tier of each chunk is, from the last chunk listing plus the moves chosen since. */
 final class ChunkFills {
     private final Long2LongHashMap capacityBytes = new Long2LongHashMap(Long.MIN_VALUE);
     private final Long2LongHashMap allocatedBytes = new Long2LongHashMap(Long.MIN_VALUE);

@@ -12,13 +12,16 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.IntHashSet;
 
 /**
- * Lists all chunks over an extent manager's own session, page by page: in each new session, each minute, and when the server announces a change. Pages and
- * events arrive in the server's order, so the later one is right. Sends nothing before the first {@link #subscribe}. Not thread-safe.
+ * Fetches the list of all chunks, page by page, over an extent manager's session. It does so in each new session, every
+ * minute, and when the server announces a change.
+ *
+ * <p>Pages and events arrive in the server's order, so the later one is always more recent. Sends nothing before the
+ * first {@link #subscribe}. Not thread-safe.
  */
 public final class ChunkListing {
     private static final long REFRESH_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** While a fleet registers, the topology changes all the time. */
+    /** The minimum time between listings. While many chunks are registering, the topology changes continuously. */
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -27,21 +30,21 @@ public final class ChunkListing {
     /** Receives the chunks. The arguments are valid only during the call. */
     public interface Listener {
         /**
-         * A chunk of a page.
+         * Called for each chunk of a listing.
          *
-         * @param row its address, location and state.
+         * @param row the chunk's address, location and state.
          */
         void onChunk(ChunksReplyDecoder.RowsDecoder row);
 
         /**
-         * The last page has arrived.
+         * Called when a listing is complete.
          *
-         * @param ids of all chunks; any other one was removed.
+         * @param ids the ids of all listed chunks; any other chunk has been removed.
          */
         void onListed(IntHashSet ids);
 
         /**
-         * The state of a chunk has changed.
+         * Called when the state of a chunk has changed.
          *
          * @param event the new state.
          */
@@ -67,9 +70,9 @@ public final class ChunkListing {
     }
 
     /**
-     * Adds a listener, and lists the chunks for it.
+     * Adds a listener, and starts a new listing so that it receives all chunks.
      *
-     * @param listener called from {@code poll()}.
+     * @param listener the listener, which is called from {@code poll()}.
      */
     public void subscribe(final Listener listener) {
         listeners.add(listener);
@@ -86,7 +89,10 @@ public final class ChunkListing {
         return isReading;
     }
 
-    /** Of the first page of the latest listing: no row of it is older. 0 below feature level 4. */
+    /**
+     * Returns the safety version on the first page of the latest listing; all its rows are at least that recent.
+     * Returns 0 below feature level 4.
+     */
     long safetyVersion() {
         return safetyVersion;
     }
@@ -101,12 +107,12 @@ public final class ChunkListing {
     }
 
     void onSafetyVersion(final long version) {
-        // The first page that is still awaited will be newer than this news.
+        // If the first page is still outstanding, it will already reflect this version.
         final boolean isCovered = isReading && after == 0;
         isOutdated |= version > safetyVersion && !isCovered;
     }
 
-    /** Events may have been missed. */
+    /** Abandons any listing in progress and starts a new one at the next poll, because events may have been missed. */
     void restart() {
         isFirst = true;
         isReading = false;
@@ -133,7 +139,7 @@ public final class ChunkListing {
         return awaited == NONE ? 0 : 1;
     }
 
-    /** False if the reply answers another query. */
+    /** Handles a page of chunks. Returns false unless it is a successful reply to this listing's outstanding query. */
     boolean onReply(final DirectBuffer frame, final int offset, final MessageHeaderDecoder header) {
         page.wrapAndApplyHeader(frame, offset, header);
         if (awaited == NONE
@@ -143,7 +149,7 @@ public final class ChunkListing {
         }
         awaited = NONE;
         if (after == 0) {
-            // An older server sends neither, which reads as a negative number.
+            // An older server sends neither version; a missing field decodes as a negative number.
             safetyVersion = Math.max(0, page.safetyVersion());
             topologyVersion = Math.max(0, page.topologyVersion());
         }

@@ -8,11 +8,11 @@ import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Tier;
 
 /**
- * A chunk's failure domains and state, as the server listed them.
+ * A chunk's failure domains and state, as listed by the server.
  *
- * @param brick    id of its brick; without one, the negated id of its node.
- * @param tiers    a bit for each tier in which it has capacity.
- * @param stopping a bit for each stop check whose set has its node.
+ * @param brick the id of its brick or, if it has none, the negated id of its node.
+ * @param tiers the bit mask of the tiers in which it has capacity.
+ * @param stopping the bit mask of the stop checks that include its node.
  */
 record ChunkLocation(
         int id,
@@ -59,7 +59,9 @@ record ChunkLocation(
                 state.isolation());
     }
 
-    /** Its domain at a level of {@link FleetView}; above the zones that is its pool. */
+    /**
+     * Returns the id of the chunk's failure domain at a level of {@link FleetView}; above the zone level, its pool id.
+     */
     int domain(final int level) {
         return switch (level) {
             case FleetView.CHUNK -> id;

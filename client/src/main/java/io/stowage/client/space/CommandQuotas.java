@@ -6,9 +6,11 @@ import java.util.Arrays;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * Commands that need no reservation, and how many of them may run: sinks for each lease owner, and elevates. What runs is told with the heartbeats, and what may run
- * comes back. An allowance holds for a session, and is taken over only if it is newer than the one at hand, so that what is late or doubled does no harm; for the same
- * reason a chunk that was once asked about is never forgotten.
+ * Enforces the server's concurrency quotas for sinks (per lease owner) and elevates (cluster-wide). Heartbeats report
+ * the running and waiting operations, and the server replies with how many may run.
+ *
+ * <p>A grant is valid for one session, and is applied only if it is newer than the current one, so late or duplicate
+ * grants are harmless. For the same reason, a chunk's row is never removed.
  */
 final class CommandQuotas {
     private static final int NONE = -1;
@@ -21,7 +23,10 @@ final class CommandQuotas {
     private int[] runs = new int[16];
     private int[] waits = new int[16];
 
-    /** Something that the server has not heard: number of the last change of these figures, and of those that were told last. */
+    /**
+     * The sequence number of each row's last change. The server has not acknowledged that change while this is greater
+     * than the row's entry in {@code told}.
+     */
     private long[] news = new long[16];
 
     private long[] told = new long[16];
@@ -77,7 +82,7 @@ final class CommandQuotas {
         news[row] = ++newsCount;
     }
 
-    /** Begins a command, if one more may run. */
+    /** Acquires a slot if the quota allows one more operation, and returns whether it did. */
     boolean tryAcquire(final CommandKind kind, final int chunk) {
         final int row = row(kind, chunk);
         if (isSuspended || runs[row] >= allowed[row]) {
@@ -89,7 +94,10 @@ final class CommandQuotas {
         return true;
     }
 
-    /** A command ended. Where fewer may run than did, somebody waits for this slot. */
+    /**
+     * Releases a slot. If more operations were running than the quota now allows, another extent manager is waiting for
+     * the slot, so the next heartbeat becomes urgent.
+     */
     void release(final CommandKind kind, final int chunk) {
         final int row = row(kind, chunk);
         if (runs[row] == 0) {
@@ -101,7 +109,7 @@ final class CommandQuotas {
         changed(row);
     }
 
-    /** So many commands wait for a slot. */
+    /** Sets the number of operations that are waiting for a slot. */
     void want(final CommandKind kind, final int chunk, final int commands) {
         final int row = row(kind, chunk);
         final int wanted = Math.clamp(commands, 0, EmHeartbeatEncoder.QuotasEncoder.waitingMaxValue());
@@ -112,7 +120,7 @@ final class CommandQuotas {
         }
     }
 
-    /** Commands of an earlier incarnation that still run. */
+    /** Sets the number of operations that an earlier incarnation started and that are still running. */
     void preload(final CommandKind kind, final int chunk, final int commands) {
         final int row = row(kind, chunk);
         runningCount += commands - runs[row];
@@ -120,7 +128,7 @@ final class CommandQuotas {
         changed(row);
     }
 
-    /** A session opened. The server may have lost its state meanwhile, so what it allowed before holds no longer. */
+    /** Resets all quotas for a new session, because the server may have lost its state meanwhile. */
     void onConnected() {
         for (int row = 0; row < count; row++) {
             changes[row] = 0;
@@ -136,13 +144,19 @@ final class CommandQuotas {
         return runningCount > 0;
     }
 
-    /** The server was not heard for the session time: nothing may begin. Gives whether anything runs. */
+    /**
+     * Blocks new operations, because the server has not replied within the session timeout. Returns whether any
+     * operation is running.
+     */
     boolean suspend() {
         isSuspended = true;
         return isAnyRunning();
     }
 
-    /** It is heard again. What it allowed may have expired, so that is given back, and what still runs is told anew. */
+    /**
+     * Ends a suspension once the server replies again. The quotas may have expired, so they are given up and the
+     * running operations are reported again.
+     */
     void resume() {
         for (int row = 0; row < count && isSuspended; row++) {
             if ((allowed[row] | runs[row] | waits[row]) != 0) {
@@ -167,12 +181,18 @@ final class CommandQuotas {
         }
     }
 
-    /** Whether somebody waits for what is to be told, so that it should not wait for its time. */
+    /**
+     * Returns whether a heartbeat should be sent early, because an operation here or at another extent manager is
+     * waiting for the quota update.
+     */
     boolean isUrgent() {
         return isUrgent;
     }
 
-    /** Tells what the server has not heard, and what waits for its answer; as many as a message takes, the others next time. */
+    /**
+     * Adds the rows that have unacknowledged changes or need a larger quota to a heartbeat. Writes at most {@code most}
+     * rows; the next call continues from there.
+     */
     void encode(final EmHeartbeatEncoder beat, final int most) {
         final EmHeartbeatEncoder.QuotasEncoder quotas = beat.quotasCount(Math.min(most, count));
         System.arraycopy(told, 0, encoded, 0, count);
@@ -181,7 +201,7 @@ final class CommandQuotas {
         for (int i = 0; i < count && sent < most; i++) {
             row = row + 1 < count ? row + 1 : 0;
             if (news[row] > told[row] || (waits[row] > 0 && runs[row] >= allowed[row])) {
-                // What there is no work for is given back.
+                // Give back any quota for which there is no work.
                 allowed[row] = Math.min(allowed[row], runs[row] + waits[row]);
                 quotas.next()
                         .grantSeen(changes[row])
@@ -198,13 +218,13 @@ final class CommandQuotas {
         quotas.resetCountToIndex();
     }
 
-    /** What was encoded last has left. A beat that was pushed back has told nothing. */
+    /** Records that the last encoded heartbeat was sent. Not called if back pressure prevented that. */
     void onSent() {
         isUrgent = false;
         System.arraycopy(encoded, 0, inFlight, 0, count);
     }
 
-    /** The last beat was answered: what it told is known. */
+    /** Marks the changes made before the last heartbeat as acknowledged, because the server has replied to it. */
     void onHeard() {
         System.arraycopy(inFlight, 0, told, 0, count);
     }

@@ -10,22 +10,25 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Encodes the oldest entries of a {@link DeltaQueue} as one message: {@code RemoveExtents} where segments only went,
- * {@code UpdateProvision} where they only became thin, {@code SpaceDelta} otherwise. An entry is never cut in two, so that on
- * no chunk the bytes of a message grow in sum. Reusable.
+ * Encodes the oldest entries of a {@link DeltaQueue} as one message: {@code RemoveExtents} if all are removals,
+ * {@code UpdateProvision} if all are thick-to-thin conversions, and {@code SpaceDelta} otherwise. An entry is never
+ * split across messages, so no message increases a chunk's total bytes. Reusable.
  */
 final class DeltaMessage {
-    /** The longest row of the three messages and the most overhead: what fits, fits in each. */
+    /**
+     * The row length of {@code SpaceDelta}. It has the longest rows and the most overhead of the three messages, so a
+     * row limit based on it is safe for all.
+     */
     private static final int ROW_LENGTH = SpaceDeltaEncoder.RowsEncoder.sbeBlockLength();
 
     private static final int OVERHEAD = MessageHeaderEncoder.ENCODED_LENGTH
             + SpaceDeltaEncoder.BLOCK_LENGTH
             + SpaceDeltaEncoder.RowsEncoder.sbeHeaderSize();
 
-    /** A provision change takes two. */
+    /** The minimum row limit, because a thick-to-thin conversion needs two rows. */
     private static final int MIN_ROWS = 2;
 
-    /** Bit of {@link SpaceClass} that tells THIN from THICK. */
+    /** The bit of a {@link SpaceClass} number that is set for THIN. */
     private static final int THIN_BIT = 2;
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(512);
@@ -36,7 +39,7 @@ final class DeltaMessage {
     private boolean onlyRemoved;
     private boolean onlyMadeThin;
 
-    /** Entries that the message encoded last holds. */
+    /** Returns the number of queue entries in the last encoded message. */
     int entries() {
         return entries;
     }
@@ -45,12 +48,12 @@ final class DeltaMessage {
         return buffer;
     }
 
-    /** The most rows that a message may have. */
+    /** Returns the maximum number of rows in a message. */
     static int rowLimit(final int maxFrameLength, final int maxRowsPerMessage) {
         return Math.max(MIN_ROWS, Math.min((maxFrameLength - OVERHEAD) / ROW_LENGTH, maxRowsPerMessage));
     }
 
-    /** Encodes as many entries as fit; returns the length of the frame, bytes. */
+    /** Encodes as many entries as fit, and returns the frame length in bytes. */
     int encode(
             final CommandIdentity identity,
             final long correlationId,

@@ -1,20 +1,21 @@
 package io.stowage.client.space;
 
 /**
- * What happened to segments of the report in force and was not sent yet, in the order in which it happened: a ring of fixed
- * size. The same thing happening twice in a row to one chunk and space class is one entry; nothing else is merged, for a thin
- * segment that comes and one that goes do not cancel out: the one that comes has never been measured.
+ * A fixed-size FIFO ring of unsent changes to segments that the server's current space report covers.
+ *
+ * <p>Only consecutive changes of the same kind to the same chunk and space class are merged. An added and a removed
+ * thin segment must not cancel out, because the added one has not been measured yet.
  */
 final class DeltaQueue {
-    /** What happened. */
+    /** The kind of change. */
     enum Change {
-        /** Segments are gone. */
+        /** Segments were removed. */
         REMOVED,
         /** THICK segments became THIN. */
         MADE_THIN,
-        /** Reposition destinations became segments. */
+        /** Incoming copies succeeded, so their destinations became segments. */
         RX_DONE,
-        /** Reposition destinations are gone. */
+        /** Incoming copies failed or were cancelled, so their destinations were released. */
         RX_GONE
     }
 
@@ -34,7 +35,7 @@ final class DeltaQueue {
         bytes = new long[capacity];
     }
 
-    /** Appends a change; false if there is no room, or its count does not fit a message. */
+    /** Appends a change. Returns false if the queue is full or the count is too large for a message. */
     boolean add(final Change change, final long key, final long count, final long countBytes) {
         if (size > 0 && changes[slot(size - 1)] == change && keys[slot(size - 1)] == key) {
             final int last = slot(size - 1);
@@ -68,7 +69,7 @@ final class DeltaQueue {
         size = 0;
     }
 
-    /** Drops the oldest entries: they were sent. */
+    /** Removes the oldest entries after they have been sent. */
     void drop(final int count) {
         head = slot(count);
         size -= count;

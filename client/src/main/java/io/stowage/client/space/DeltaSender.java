@@ -8,32 +8,33 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 
 /**
- * Tells the server what became of segments that its rows hold, between two reports.
+ * Sends deltas: changes to already reported segments that happen between two full space reports.
  *
- * <p>A segment of a version that the base does not cover has no row at the server: the version's own changes are adjusted, so
- * that it shows, or does not show, in the next report. A segment that the base covers is a change of the base and of the queue
- * at once, under one rule: <b>as long as the queue is in step, what the server's rows become when it has taken the report on
- * its way, the deltas on their way and the queue is the base with its late changes.</b> What can come between:
+ * <p>A segment whose space version the ledger's base does not cover has no row on the server. Only that version's
+ * changes in the ledger are adjusted, and the next report shows the result. A change to a covered segment goes to both
+ * the base and the queue. The invariant is: <b>while the queue is in sync, applying the report in flight, the deltas in
+ * flight and the queue to the server's rows yields the base plus its late changes.</b> The special cases are:
  *
  * <ul>
- *   <li><em>A change while a report is on its way</em>: the report's rows hold still, so it is not in them, but among the late
- *       changes, and in the queue; it is sent once the report has taken effect, under the report's version. If the report does
- *       not take effect, the queue is dropped, and the late changes are in the rows of the next.
- *   <li><em>A change before a report is folded</em>: the queue is sent before the report is begun, in the same session, so the
- *       server takes it first; its effect is in the report's rows too, which replace all. Neither the delta's reply nor its
- *       loss matters any more.
- *   <li><em>A change while the report waits for requests to end</em>: sent at once, against the report in force.
- *   <li><em>A delta whose outcome is not known</em> (no reply in time, session lost) or that was refused: it is not sent again,
- *       for it might count twice. The queue is out of step and dropped, no delta is sent, and a report is asked for, which
- *       holds the effect. Until that takes effect the server counts too much, never too little.
- *   <li><em>A delta of a lost session that the server takes late</em>: it names the version of the report that it changes. As
- *       soon as the next report took effect it is stale; before, it changes what that report replaces.
- *   <li><em>Another report in force than that of the base</em> (the server came back with an older state, or with none):
- *       noticed when the session opens; out of step.
- *   <li><em>A queue that is full</em>: out of step; one report says more than thousands of deltas.
+ *   <li><em>A change while a report is in flight.</em> The report's rows are frozen, so the change goes to the late
+ *       changes and the queue. It is sent under the report's version once the report has been applied. If the report
+ *       fails, the queue is dropped and the next report includes the late changes.
+ *   <li><em>A change before a report's rows are frozen.</em> The queue is sent before the report, in the same session,
+ *       so the server applies it first. The report includes the same change and replaces all rows, so the delta's
+ *       outcome no longer matters.
+ *   <li><em>A change while a report waits for requests to finish.</em> It is sent immediately, against the server's
+ *       current report.
+ *   <li><em>A delta that was refused, or whose outcome is unknown</em> (timeout or lost session). It is not resent,
+ *       because it might count twice. The queue is dropped as out of sync, and deltas stop until a new full report.
+ *       Until that is applied, the server overestimates the usage but never underestimates it.
+ *   <li><em>A delta from a lost session that arrives late.</em> It carries the version of the report that it changes.
+ *       After the next report it is refused as stale; before that, it only changes rows that the next report replaces.
+ *   <li><em>The server's current report is not that of the base</em>, because it restarted with an older or empty
+ *       state. This is detected when the session opens, and the queue is out of sync.
+ *   <li><em>The queue overflows.</em> It is out of sync, and one report replaces thousands of deltas.
  * </ul>
  *
- * No delta ever repeats, and each entry alone lets no chunk's bytes grow, so that no message does.
+ * No delta is ever resent. No entry increases a chunk's total bytes, so no message does.
  */
 final class DeltaSender {
     private final ExtentSettings settings;
@@ -96,7 +97,10 @@ final class DeltaSender {
         }
     }
 
-    /** Sends what is queued, as far as the channel takes it. */
+    /**
+     * Sends queued changes until the channel or the in-flight limit allows no more, and returns the number of messages
+     * sent.
+     */
     int poll(final FrameSink out, final long nowNs) {
         int sent = 0;
         while (!queue.isEmpty() && !ledger.isFrozen() && requests.deltas() < settings.maxDeltasInFlight()) {
@@ -113,7 +117,10 @@ final class DeltaSender {
         return sent;
     }
 
-    /** A delta ended, with {@link ResultCode#NULL_VAL} where no reply came; one that a later report covers does not matter. */
+    /**
+     * Handles the result of a delta, which is {@link ResultCode#NULL_VAL} if no reply arrived. A failure forces a full
+     * report, unless a later report already covers the delta.
+     */
     void onEnded(
             final long version, final ResultCode result, final Reason reason, final long expected, final long found) {
         if (result != ResultCode.OK) {
@@ -124,28 +131,30 @@ final class DeltaSender {
         }
     }
 
-    /** The base is to be sent as a report: what it holds need not be sent again. */
+    /** Clears the queue and marks it as in sync, because the ledger's base is about to be sent as a full report. */
     void onFolded() {
         queue.clear();
         inStep = true;
         needsReport = false;
     }
 
-    /** The server's rows are not known any more: the next report settles. */
+    /** Drops the queue and requests a full report, because the server's rows may no longer match the ledger. */
     void diverge() {
         queue.clear();
         inStep = false;
         needsReport = true;
     }
 
-    /** The server told which report is in force there. */
+    /** Forces a full report if the version of the server's current report differs from that of the ledger's base. */
     void onReportInForce(final long version) {
         if (inStep && version != ledger.baseVersion()) {
             diverge();
         }
     }
 
-    /** Whether the server's rows are known, or will be once it has taken what is on its way. */
+    /**
+     * Returns whether the server's rows will match the ledger once all queued and in-flight messages have been applied.
+     */
     boolean isInStep() {
         return inStep;
     }
@@ -154,12 +163,12 @@ final class DeltaSender {
         return needsReport;
     }
 
-    /** Whether nothing waits to be sent. */
+    /** Returns whether all queued changes have been sent. */
     boolean isSent() {
         return queue.isEmpty();
     }
 
-    /** Entries that wait to be sent and messages that wait for their reply. */
+    /** Returns the number of queued entries plus unanswered delta messages. */
     int pending() {
         return queue.size() + requests.deltas();
     }

@@ -1,12 +1,13 @@
 package io.stowage.client.space;
 
 /**
- * Segments about which the disks and an extent manager's table differ in one way.
+ * A count of segments with one kind of mismatch between the disks and an extent manager's table, such as stale or
+ * missing segments.
  *
- * @param segments how many, on all chunks.
- * @param chunk    id of the chunk with most of them; 0 where there are none.
+ * @param segments the number of such segments on all chunks.
+ * @param chunk the id of the chunk with the most; 0 if there are none.
  */
 public record DiskFinding(long segments, int chunk) {
-    /** They agree. */
+    /** No mismatched segments. */
     public static final DiskFinding NONE = new DiskFinding(0, 0);
 }

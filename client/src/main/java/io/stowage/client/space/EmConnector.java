@@ -18,8 +18,8 @@ import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes an extent manager known to its server, session by session, and chooses the first space version: above the last report
- * <em>and</em> above every reservation that an earlier incarnation left.
+ * Registers an extent manager with the server in each session, and chooses its first space version. That version is
+ * above both the last report and every reservation left by an earlier incarnation.
  */
 final class EmConnector {
     private static final long NONE = 0;
@@ -81,7 +81,10 @@ final class EmConnector {
         return state;
     }
 
-    /** Where this extent manager made itself known in the log: whatever is sent after that is answered from behind it. */
+    /**
+     * Returns the log position of the last successful {@code ConnectEm}. Replies to later requests have a higher
+     * position.
+     */
     long connectedPosition() {
         return connectedPosition;
     }
@@ -94,7 +97,7 @@ final class EmConnector {
         return thinBlockBytes;
     }
 
-    /** What a call returns that cannot be sent now. */
+    /** Returns the {@link OfferCode} for a request made while the state is not READY. */
     long codeWhileNotReady() {
         return switch (state) {
             case DISCONNECTED -> OfferCode.NOT_CONNECTED;
@@ -119,8 +122,8 @@ final class EmConnector {
     }
 
     /**
-     * The server does not know this extent manager any more, nor what it reserved: new requests carry a new version, so
-     * that what is given back of the old ones never takes from the new.
+     * Registers again, because the server no longer knows this extent manager or its reservations. New requests use a
+     * new space version, so that releasing an old reservation cannot reduce a new one.
      */
     void onForgotten() {
         if (state == ExtentState.READY) {
@@ -132,7 +135,7 @@ final class EmConnector {
         }
     }
 
-    /** Why the server does not take this extent manager; null where it does, or has not answered. */
+    /** Returns the server's refusal of this extent manager, or null if it was accepted or there is no reply yet. */
     @Nullable
     Refusal refusal() {
         return refusal;
@@ -182,9 +185,8 @@ final class EmConnector {
         quotas.onConnected();
         lease.onReply(deadlineNs - settings.requestTimeoutNs(), reply.sessionTimeoutMs(), reply.expiredReposition());
         deltas.onReportInForce(lastReportedVersion);
-        // The server came back with an older state: reservations that it granted may be gone, and what is given back of
-        // them
-        // must not take from new ones of the same version.
+        // The server restarted with an older state, so granted reservations may be gone. Raise the version, so that
+        // releasing them cannot reduce new reservations.
         raiseBeforeNext |= lastReportedVersion < report.acceptedVersion();
         delayNs = settings.retryDelayNs();
         if (ledger.isStarted()) {
@@ -205,18 +207,18 @@ final class EmConnector {
         becomeReady(highest);
     }
 
-    /** The plain reply to what is awaited: a refusal. */
+    /** Handles the refusal of the outstanding {@code ConnectEm} or reservations query. */
     void onRefused(
             final ResultCode result, final Reason reason, final long expected, final long found, final long nowNs) {
         if (reason == Reason.INCARNATION_TOO_OLD && !wasConnected) {
-            // An extent manager that has just started is the newest, whatever the clock said that gave it its
-            // incarnation.
+            // An extent manager that has just started is the newest instance, even if its incarnation came from a clock
+            // that went backwards.
             identity.incarnation(expected + 1);
             state = ExtentState.CONNECT;
         } else if (isFinal(result)) {
             stop(result, reason, expected, found);
         } else if (state == ExtentState.AWAIT_VERSIONS && reason == Reason.NOT_AVAILABLE) {
-            // A server that cannot list reservations: older ones disappear with the reports to come.
+            // This server cannot list reservations. Later reports will clear the old ones.
             becomeReady(lastReportedVersion);
         } else {
             refusal = new Refusal(result, reason, expected, found, false);
@@ -271,7 +273,10 @@ final class EmConnector {
         return 1;
     }
 
-    /** All versions up to the given one were used by an earlier incarnation, or reported. */
+    /**
+     * Enters state READY, starting or raising the ledger's version if necessary. {@code usedVersion} is the highest
+     * version that was reported, or used by an earlier incarnation.
+     */
     private void becomeReady(final long usedVersion) {
         state = ExtentState.READY;
         refusal = null;

@@ -7,11 +7,12 @@ import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 
 /**
- * A compact copy of where the segments of all extents are, from which {@link ExtentProtocol#reportSpread} counts what they survive. The application fills it
- * from its table, and updates it whenever it changes the table.
+ * A compact in-memory copy of the segment locations of all extents, from which {@link ExtentProtocol#reportSpread}
+ * counts how many failures they survive. The application fills it from its extent table, and updates it with every
+ * change to that table.
  *
- * <p>An extent takes 12 bytes and 4 for each segment, and 8 more if it is {@link #attach attached}, with up to a quarter more as room to grow. Extents are hashed into 4,096 buckets, and no operation
- * touches more than one. Not thread-safe.
+ * <p>An extent takes 12 bytes, plus 4 for each segment and 8 if it is {@link #attach attached}, with up to a quarter
+ * more as spare capacity. Extents are hashed into 4,096 buckets, and an update touches only one. Not thread-safe.
  */
 public final class ExtentIndex {
     static final int BUCKETS = 4_096;
@@ -37,7 +38,10 @@ public final class ExtentIndex {
     private static final int LOCALITY_REFUSED = MAY_FOLLOW << 1;
     private static final int ATTACHMENT = 2;
 
-    /** Is called with -1 before a record changes or goes, and with 1 after it has changed or come. */
+    /**
+     * Observes changes to records. It is called with sign -1 before a record is changed or removed, and with 1 after a
+     * record is changed or added.
+     */
     @FunctionalInterface
     interface Observer {
         void onRecord(int bucket, int offset, int sign);
@@ -47,28 +51,30 @@ public final class ExtentIndex {
     private final Int2IntHashMap ordinals = new Int2IntHashMap(-1);
     private final IntArrayList chunkIds = new IntArrayList();
 
-    /** What {@link #replace} stores, without an attachment. */
+    /** Scratch space for the record that {@link #replace} stores, without its attachment. */
     private final int[] record = new int[SEGMENTS + COUNT_MASK];
 
-    /** No extent has ever had a higher id. Most applications count upwards, so a new extent needs no search. */
+    /**
+     * The highest extent id ever added. Most applications use increasing ids, so adding a new extent needs no search.
+     */
     private long highestId = Long.MIN_VALUE;
 
     private Observer observer = (_, _, _) -> {};
 
-    /** An empty index. */
+    /** Creates an empty index. */
     public ExtentIndex() {
         Arrays.fill(buckets, EMPTY);
     }
 
     /**
-     * Adds an extent, or replaces the one of that id, whose {@link #attach attachment} stays.
+     * Adds an extent, or replaces the one with the same id and keeps its {@link #attach attachment}.
      *
-     * @param id     the application's own.
-     * @param tier   of its segments.
-     * @param needed how many segments hold all its data: 1 for replicas, k for an erasure code.
-     * @param chunks id of the chunk of each segment; 1 to 63 of them.
-     * @param stale  bit n is set if segment n has missed a write, or is gone from its disk.
-     * @throws IllegalArgumentException if no extent can be like that; nothing is changed.
+     * @param id the application's id of the extent.
+     * @param tier the tier of its segments.
+     * @param needed the number of segments needed to read it: 1 for replicas, k for an erasure code.
+     * @param chunks the chunk id of each segment; 1 to 63 entries.
+     * @param stale a bit mask in which bit n is set if segment n has missed a write or is missing from its disk.
+     * @throws IllegalArgumentException if the tier or a segment count is not valid; nothing is changed.
      */
     public void put(final long id, final Tier tier, final int needed, final int[] chunks, final long stale) {
         if (needed < 1 || needed > chunks.length || chunks.length > COUNT_MASK) {
@@ -96,12 +102,13 @@ public final class ExtentIndex {
     }
 
     /**
-     * Sets where an extent should have segments. With {@link ExtentProtocol#balance}, segments are moved there.
+     * Sets the node and zone in which an extent should have segments. If {@link ExtentProtocol#balance} is enabled,
+     * segments are moved there.
      *
-     * @param id        of the extent; nothing happens if it is not there.
-     * @param node      id of the node that should have a replica; 0: none. Give 0 for an erasure code.
-     * @param zone      id of the zone that should have the majority of the segments; 0: none.
-     * @param mayFollow whether the volume has been on that node for long enough to move a replica there.
+     * @param id the extent id; an unknown id is ignored.
+     * @param node the id of the node that should hold a replica; 0 for none, and for an erasure-coded extent.
+     * @param zone the id of the zone that should hold the majority of the segments; 0 for none.
+     * @param mayFollow whether the volume has been attached to that node for long enough to move a replica there.
      */
     public void attach(final long id, final int node, final int zone, final boolean mayFollow) {
         final int[] records = buckets[bucketOf(id)];
@@ -137,12 +144,12 @@ public final class ExtentIndex {
     }
 
     /**
-     * Lists the extents slice by slice. An extent that is in the index during a whole scan is listed exactly once.
+     * Lists the next slice of extent ids. An extent that stays in the index during a whole scan is listed exactly once.
      *
      * @param cursor 0 for the first slice, then the result of the previous call.
-     * @param count  the slice ends with the bucket in which it reaches so many extents.
-     * @param ids    gets their ids.
-     * @return the cursor of the next slice; 0 after the last one.
+     * @param count the desired number of ids; a slice consists of whole buckets, so it may have more.
+     * @param ids the list to which the ids are appended.
+     * @return the cursor of the next slice, or 0 after the last one.
      */
     public int slice(final int cursor, final int count, final LongArrayList ids) {
         int bucket = cursor;
@@ -158,7 +165,7 @@ public final class ExtentIndex {
     /**
      * Removes an extent.
      *
-     * @param id of the extent; nothing happens if it is not there.
+     * @param id the extent id; an unknown id is ignored.
      */
     public void remove(final long id) {
         final int bucket = bucketOf(id);
@@ -172,7 +179,7 @@ public final class ExtentIndex {
         }
     }
 
-    /** {@return the heap that the extents take, bytes} */
+    /** {@return the heap memory used by the extent records, in bytes} */
     public long memoryBytes() {
         return Arrays.stream(buckets)
                 .mapToLong(records -> (long) records.length * Integer.BYTES)
@@ -192,12 +199,12 @@ public final class ExtentIndex {
         observer = newObserver;
     }
 
-    /** Marks an extent whose move was refused, until it changes. */
+    /** Marks an extent whose move to improve its spread was refused. The mark is cleared when the extent changes. */
     void mark(final long id, final char mark) {
         changeShape(id, MARK_MASK, mark << MARK_SHIFT);
     }
 
-    /** The same for its move to the attached node. */
+    /** Marks an extent whose move to its attached node was refused. The mark is cleared when the extent changes. */
     void markLocalityRefused(final long id) {
         changeShape(id, LOCALITY_REFUSED, LOCALITY_REFUSED);
     }
@@ -213,7 +220,7 @@ public final class ExtentIndex {
         }
     }
 
-    /** The dense number of a chunk, which it keeps. */
+    /** Returns a chunk's ordinal, a dense index that is assigned on first use and never changes. */
     int ordinal(final int chunkId) {
         final int known = ordinals.get(chunkId);
         if (known >= 0) {
@@ -237,7 +244,7 @@ public final class ExtentIndex {
                 >>> (Long.SIZE - Integer.numberOfTrailingZeros(BUCKETS)));
     }
 
-    /** The offset of an extent in its bucket; 0: it is not there. */
+    /** Returns the offset of an extent's record in its bucket, or 0 if the extent is not in the index. */
     int find(final long id) {
         if (id > highestId) {
             return 0;
@@ -283,12 +290,12 @@ public final class ExtentIndex {
         return (char) (records[offset + SHAPE] >>> MARK_SHIFT);
     }
 
-    /** The id of the attached node; 0: none. */
+    /** Returns the id of the extent's attached node, or 0 if it has none. */
     static int node(final int[] records, final int offset) {
         return has(records, offset, ATTACHED) ? records[next(records, offset) - ATTACHMENT] : 0;
     }
 
-    /** The id of the preferred zone; 0: none. */
+    /** Returns the id of the extent's preferred zone, or 0 if it has none. */
     static int zone(final int[] records, final int offset) {
         return has(records, offset, ATTACHED) ? records[next(records, offset) - 1] : 0;
     }
@@ -305,7 +312,7 @@ public final class ExtentIndex {
         return (records[offset + SHAPE] & flag) != 0;
     }
 
-    /** The ordinal of a segment's chunk; negative if the segment is stale. */
+    /** Returns the ordinal of a segment's chunk, or its bitwise complement if the segment is stale. */
     static int segment(final int[] records, final int offset, final int index) {
         return records[offset + SEGMENTS + index];
     }

@@ -5,26 +5,28 @@ import java.util.Arrays;
 import org.agrona.collections.Long2LongCounterMap;
 
 /**
- * What an extent manager's tables hold, summed per chunk and space class, with the changes of each open space version kept
- * apart, so that a report of version {@code x} holds exactly the effects of the versions below {@code x}.
+ * An extent manager's segment and byte totals for each chunk and space class, from which its space reports are built.
+ * Changes are kept separately for each open space version, so that report {@code x} contains exactly the effects of the
+ * versions below {@code x}.
  *
- * <p>The ledger is a base and one table of changes for each open version. A change goes to the table of its version:
+ * <p>The ledger consists of a <em>base</em>, plus one table of changes for each open version:
  *
  * <ul>
- *   <li>a location that the tables took is a change of the version of the <em>request</em> that reserved it, even if its
- *       reply came after the version was raised;
- *   <li>what happens to it later (it goes, becomes thin, a reposition ends) is a change of that same version while it is open:
- *       the next report shows what is left, or nothing;
- *   <li>once the base covers the version, it is a change of the base, which {@link ExtentProtocol} tells the server by a delta.
+ *   <li>A new segment belongs to the version of the <em>request</em> that reserved it, even if the reply arrived after
+ *       the version was raised.
+ *   <li>While that version is open, later changes to the segment (removal, conversion to thin, the end of a copy)
+ *       belong to it too, and the next report shows the net result.
+ *   <li>Once the base covers that version, such changes go to the base, and {@link ExtentProtocol} sends them to the
+ *       server as deltas.
  * </ul>
  *
- * <p>Nothing is taken that is not there: no report ever holds a negative count.
+ * <p>Removing more than the ledger holds is rejected, so no report contains a negative count.
  *
- * <p>{@link #fold} moves the changes of all versions below {@code x} into the base, which is then the content of report
- * {@code x}. What happens later to a segment that the base holds changes the base itself, or, while the report is sent in
- * fragments and must hold still, a table of late changes that joins the base when the report has ended.
+ * <p>{@link #fold} merges the changes of all versions below {@code x} into the base, which is then the content of
+ * report {@code x}. The base is frozen while that report is in flight; changes to it are collected as <em>late
+ * changes</em> and merged afterwards.
  *
- * <p>Off-heap; allocates only when it meets more chunks or more open versions than ever before. Not thread-safe.
+ * <p>The tables are off-heap, and allocate only to grow for more chunks or open versions. Not thread-safe.
  */
 public final class ExtentLedger {
     private static final long NEVER_STARTED = 0;
@@ -34,7 +36,7 @@ public final class ExtentLedger {
     private final SpaceRows late;
     private final RowSum sum = new RowSum();
 
-    /** Nominal bytes in stock by row, all versions together. */
+    /** The nominal bytes of prefetched segments by row key, summed over all versions. */
     private final Long2LongCounterMap stock = new Long2LongCounterMap(0);
 
     private final ArrayDeque<SpaceRows> spare = new ArrayDeque<>();
@@ -46,9 +48,9 @@ public final class ExtentLedger {
     private boolean frozen;
 
     /**
-     * An empty ledger.
+     * Creates an empty ledger.
      *
-     * @param expectedRows rows (a chunk and space class each) to be held without growing.
+     * @param expectedRows the initial capacity; there is one row for each chunk and space class in use.
      */
     public ExtentLedger(final int expectedRows) {
         base = new SpaceRows(expectedRows);
@@ -59,15 +61,15 @@ public final class ExtentLedger {
     }
 
     /**
-     * Tells what the tables held when the extent manager started; before {@link #start}.
+     * Adds segments that already exist when the extent manager starts. Call it before {@link #start}.
      *
-     * @param chunk      id.
-     * @param spaceClass number of {@link SpaceClass}.
-     * @param segments   count.
-     * @param bytes      nominal.
-     * @param rxSegments reposition destinations.
-     * @param rxBytes    nominal.
-     * @throws IllegalStateException once started.
+     * @param chunk the chunk id.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segments the number of stored segments.
+     * @param bytes their total nominal size.
+     * @param rxSegments the number of copies to this chunk that are still running.
+     * @param rxBytes their total nominal size.
+     * @throws IllegalStateException if the ledger has been started.
      */
     public void preload(
             final int chunk,
@@ -87,7 +89,7 @@ public final class ExtentLedger {
     /**
      * Opens the first space version.
      *
-     * @param version above every version that this extent manager ever used.
+     * @param version a version above all that this extent manager has ever used.
      */
     public void start(final long version) {
         if (isStarted()) {
@@ -100,37 +102,29 @@ public final class ExtentLedger {
         open(version);
     }
 
-    /**
-     * Whether the first version was opened.
-     *
-     * @return false before {@link #start}.
-     */
+    /** {@return whether {@link #start} has been called} */
     public boolean isStarted() {
         return baseVersion != NEVER_STARTED;
     }
 
-    /**
-     * The current space version: that of new requests.
-     *
-     * @return 0 before {@link #start}.
-     */
+    /** {@return the current space version, which new requests use, or 0 before {@link #start}} */
     public long version() {
         return openCount == 0 ? NEVER_STARTED : versions[openCount - 1];
     }
 
     /**
-     * The base holds exactly the effects of the versions below this one.
+     * Returns the version of the base, which contains exactly the effects of all lower versions.
      *
-     * @return 0 before {@link #start}.
+     * @return the version, or 0 before {@link #start}.
      */
     public long baseVersion() {
         return baseVersion;
     }
 
     /**
-     * Raises the current version.
+     * Opens a new space version and makes it the current one.
      *
-     * @param version above the current one.
+     * @param version a version above the current one.
      */
     public void raise(final long version) {
         if (version <= version() || !isStarted()) {
@@ -141,33 +135,33 @@ public final class ExtentLedger {
     }
 
     /**
-     * Whether changes of a version are still kept apart.
+     * Returns whether a version's changes are still kept separately from the base.
      *
-     * @param version asked for.
-     * @return false for one that the base covers, and for one that was never opened.
+     * @param version the space version.
+     * @return false if the base covers the version, or if it was never opened.
      */
     public boolean isOpen(final long version) {
         return indexOf(version) >= 0;
     }
 
     /**
-     * Whether the base holds what a version did.
+     * Returns whether a version's changes have been merged into the base.
      *
-     * @param version asked for; 0 for what the tables held when the extent manager started.
-     * @return false for an open version, and for one to come.
+     * @param version the space version; 0 for preloaded segments.
+     * @return false for an open or future version.
      */
     public boolean isCovered(final long version) {
         return !isStarted() || version < baseVersion;
     }
 
     /**
-     * The tables took segments that a request reserved.
+     * Records reserved segments that the application has stored in its extent table.
      *
-     * @param version      of the request.
-     * @param chunk        id.
-     * @param spaceClass   number of {@link SpaceClass}.
-     * @param segments     count.
-     * @param segmentBytes nominal bytes of each.
+     * @param version the space version of the request that reserved them.
+     * @param chunk the chunk id.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segments the number of segments.
+     * @param segmentBytes the nominal size of each.
      */
     public void add(
             final long version, final int chunk, final int spaceClass, final long segments, final long segmentBytes) {
@@ -175,13 +169,13 @@ public final class ExtentLedger {
     }
 
     /**
-     * The tables took destinations of repositions that a request reserved.
+     * Records reserved destinations of segment copies (rx) that the application has accepted.
      *
-     * @param version      of the request.
-     * @param chunk        id.
-     * @param spaceClass   number of {@link SpaceClass}.
-     * @param destinations count.
-     * @param segmentBytes nominal bytes of each.
+     * @param version the space version of the request that reserved them.
+     * @param chunk the id of the destination chunk.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param destinations the number of incoming copies.
+     * @param segmentBytes the nominal size of each.
      */
     public void addRx(
             final long version,
@@ -192,7 +186,7 @@ public final class ExtentLedger {
         change(version, chunk, spaceClass, 0, 0, destinations, destinations * segmentBytes);
     }
 
-    /** A segment that a request reserved goes into stock. */
+    /** Records a reserved segment as prefetched, for use by a future extent. */
     void addPrefetched(final long version, final int chunk, final int spaceClass, final long segmentBytes) {
         requireKey(chunk, spaceClass);
         changesOf(version).changePrefetched(SpaceRows.key(chunk, spaceClass), 1, 0, segmentBytes);
@@ -201,25 +195,26 @@ public final class ExtentLedger {
     }
 
     /**
-     * The tables took a segment from stock. It belongs to the current {@link #version} from now on. This needs no session: the server counts the segment as
-     * prefetched until a report shows it as stored.
+     * Records that the application has used a prefetched segment for an extent. From now on, the segment belongs to the
+     * current {@link #version}. This needs no session: the server counts the segment as prefetched until a report shows
+     * it as stored.
      *
-     * @param chunk        id.
-     * @param spaceClass   number of {@link SpaceClass}.
-     * @param segmentBytes nominal bytes.
-     * @throws IllegalArgumentException if no such segment is in stock; nothing is changed.
+     * @param chunk the chunk id.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segmentBytes the nominal size of the segment.
+     * @throws IllegalArgumentException if no such segment is prefetched; nothing is changed.
      */
     public void usePrefetched(final int chunk, final int spaceClass, final long segmentBytes) {
         takePrefetched(chunk, spaceClass, segmentBytes, 1);
     }
 
     /**
-     * A segment leaves the stock unused. The next report releases its space.
+     * Discards an unused prefetched segment. The next report releases its space.
      *
-     * @param chunk        id.
-     * @param spaceClass   number of {@link SpaceClass}.
-     * @param segmentBytes nominal bytes.
-     * @throws IllegalArgumentException if no such segment is in stock; nothing is changed.
+     * @param chunk the chunk id.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segmentBytes the nominal size of the segment.
+     * @throws IllegalArgumentException if no such segment is prefetched; nothing is changed.
      */
     public void dropPrefetched(final int chunk, final int spaceClass, final long segmentBytes) {
         takePrefetched(chunk, spaceClass, segmentBytes, 0);
@@ -233,36 +228,32 @@ public final class ExtentLedger {
                             + spaceClass + ": it has " + stock.get(key) + " bytes");
         }
         stock.addAndGet(key, -segmentBytes);
-        // Never in the base or an older version: a report that lacks the stored segment must still have it in stock.
+        // Always use the current version: a report that does not show the segment as stored must still show it as
+        // prefetched.
         changesOf(version()).changePrefetched(key, -1, stored, segmentBytes);
         changeCount++;
     }
 
     /**
-     * Nominal bytes of the segments in stock now, all versions together.
+     * Returns the size of the prefetched segments on a chunk, summed over all versions.
      *
-     * @param chunk      id.
-     * @param spaceClass number of {@link SpaceClass}.
-     * @return bytes.
+     * @param chunk the chunk id.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @return the nominal size in bytes.
      */
     public long prefetchedBytes(final int chunk, final int spaceClass) {
         return stock.get(SpaceRows.key(chunk, spaceClass));
     }
 
     /**
-     * What a version gave, or what the base holds of it, changes. A change that goes to the base goes to the late changes
-     * while the base is frozen.
+     * Applies a signed change to existing segments, after checking that the ledger holds them. The change goes to the
+     * version's table if that is open, and otherwise to the base, or to the late changes while the base is frozen.
      *
-     * @param version    open, or covered by the base.
-     * @param chunk      id.
-     * @param spaceClass number of {@link SpaceClass}.
-     * @param segments   change of the count.
-     * @param bytes      change of the nominal bytes.
-     * @param rxSegments change of the reposition destinations.
-     * @param rxBytes    change of their nominal bytes.
-     * @return whether it was covered: the server has a row for it, if the report in force is that of the base.
-     * @throws IllegalArgumentException if the tables hold fewer there; nothing is changed.
-     * @throws IllegalStateException    if the version is neither open nor covered; nothing is changed.
+     * @param version a version that is open or covered by the base.
+     * @param rxSegments the change in the number of incoming copies.
+     * @return whether the base covers the version, in which case the server needs a delta.
+     * @throws IllegalArgumentException if the ledger holds fewer such segments; nothing is changed.
+     * @throws IllegalStateException if the version is neither open nor covered; nothing is changed.
      */
     boolean changeHeld(
             final long version,
@@ -282,7 +273,7 @@ public final class ExtentLedger {
         return true;
     }
 
-    /** The base is on its way as a report: it holds still until {@link #thaw}. */
+    /** Freezes the base until {@link #thaw}, while it is being sent as a report. */
     void freeze() {
         frozen = true;
     }
@@ -291,7 +282,7 @@ public final class ExtentLedger {
         return frozen;
     }
 
-    /** The report has ended, in whatever way: late changes join the base. */
+    /** Unfreezes the base and merges the late changes into it, after a report has succeeded or failed. */
     void thaw() {
         frozen = false;
         if (late.used() > 0) {
@@ -301,15 +292,15 @@ public final class ExtentLedger {
     }
 
     /**
-     * Any signed change, of reposition destinations too.
+     * Applies a signed change to one row under an open version, without checking for negative totals.
      *
-     * @param version    to which it belongs; open.
-     * @param chunk      id.
-     * @param spaceClass number of {@link SpaceClass}.
-     * @param segments   change of the count.
-     * @param bytes      change of the nominal bytes.
-     * @param rxSegments change of the reposition destinations.
-     * @param rxBytes    change of their nominal bytes.
+     * @param version the open space version to which the change belongs.
+     * @param chunk the chunk id.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segments the change in the number of segments.
+     * @param bytes the change in their nominal size.
+     * @param rxSegments the change in the number of incoming copies.
+     * @param rxBytes the change in their nominal size.
      * @throws IllegalStateException if the version is not open; nothing is changed.
      */
     public void change(
@@ -336,9 +327,9 @@ public final class ExtentLedger {
     }
 
     /**
-     * Moves the changes of all versions below one into the base.
+     * Merges the changes of all versions below the given one into the base.
      *
-     * @param version at most the current one; the base then holds exactly the effects of the versions below it.
+     * @param version the new base version; at most the current version.
      */
     public void fold(final long version) {
         if (version < baseVersion || version > version()) {
@@ -359,42 +350,43 @@ public final class ExtentLedger {
     }
 
     /**
-     * Segments held now, all versions together.
+     * Returns the number of segments on a chunk, summed over all versions.
      *
-     * @param chunk      id.
-     * @param spaceClass number of {@link SpaceClass}.
-     * @return count.
+     * @param chunk the chunk id.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @return the number of segments.
      */
     public long segments(final int chunk, final int spaceClass) {
         return sumOf(chunk, spaceClass).segments();
     }
 
     /**
-     * Nominal bytes of the segments held now, all versions together.
+     * Returns the size of the segments on a chunk, summed over all versions.
      *
-     * @param chunk      id.
-     * @param spaceClass number of {@link SpaceClass}.
-     * @return bytes.
+     * @param chunk the chunk id.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @return the nominal size in bytes.
      */
     public long bytes(final int chunk, final int spaceClass) {
         return sumOf(chunk, spaceClass).bytes();
     }
 
     /**
-     * Reposition destinations held now, all versions together.
+     * Returns the number of incoming copies on a chunk, summed over all versions.
      *
-     * @param chunk      id.
-     * @param spaceClass number of {@link SpaceClass}.
-     * @return count.
+     * @param chunk the chunk id.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @return the number of reserved copy destinations.
      */
     public long rxSegments(final int chunk, final int spaceClass) {
         return sumOf(chunk, spaceClass).rxSegments();
     }
 
     /**
-     * Shows everything held now, all versions together. Allocates: for checks, not for the duty cycle.
+     * Visits the current totals, summed over all versions. This allocates memory, so use it for checks and not in the
+     * duty cycle.
      *
-     * @param consumer of the rows that are not zero.
+     * @param consumer receives each non-zero row.
      */
     public void forEach(final RowConsumer consumer) {
         final SpaceRows all = new SpaceRows(base.used());
@@ -407,24 +399,24 @@ public final class ExtentLedger {
     }
 
     /**
-     * Shows the base: the content of report {@link #baseVersion}.
+     * Visits the rows of the base: the content of report {@link #baseVersion}, with later deltas applied.
      *
-     * @param consumer of the rows that are not zero.
+     * @param consumer receives each non-zero row.
      */
     public void forEachReported(final RowConsumer consumer) {
         forEachRow(base, consumer);
     }
 
     /**
-     * How often anything was changed; a report is worth sending when it differs.
+     * Returns the number of changes made so far, which shows whether there is anything new to report.
      *
-     * @return a count that only rises.
+     * @return a counter that never decreases.
      */
     public long changeCount() {
         return changeCount;
     }
 
-    /** The table that the report walks. */
+    /** Returns the base table, from which a report reads its rows. */
     SpaceRows base() {
         return base;
     }
@@ -466,7 +458,10 @@ public final class ExtentLedger {
         return -1;
     }
 
-    /** No report from this version's on may come to hold a negative count, or bytes without segments. */
+    /**
+     * Throws if subtracting these amounts would leave a negative count, or bytes without segments, in any report that
+     * covers this version.
+     */
     private void requireHeld(
             final long version,
             final int chunk,

@@ -13,30 +13,32 @@ import io.stowage.codecs.Tier;
 import org.agrona.DirectBuffer;
 
 /**
- * What an extent manager hears. Every request ends in exactly one of {@link #onReserved},
- * {@link #onRepositionReserved}, {@link #onFreed}, {@link #onRefused} and {@link #onUnknown}. Calls come from {@code poll()}; none may call {@code poll()} again.
+ * Receives the replies and events of an extent manager's client. Every reservation or release ends with exactly one of
+ * {@link #onReserved}, {@link #onRepositionReserved}, {@link #onFreed}, {@link #onRefused} and {@link #onUnknown}. The
+ * methods are called from {@code poll()}, and must not call {@code poll()} themselves.
  */
 public interface ExtentListener {
     /**
-     * A reservation was answered; items that were refused say so in their own result.
+     * Called with the reply to an allocation request. Each item has its own result, which may be a refusal.
      *
-     * @param correlationId of the request.
-     * @param version       space version of the request.
-     * @param reply         valid only during the call.
-     * @return what becomes of the locations.
+     * @param correlationId the id of the request.
+     * @param version the space version of the request.
+     * @param reply the reply; valid only during the call.
+     * @return what the client should do with the granted locations.
      */
     ReserveAction onReserved(long correlationId, long version, ReserveForAllocationReplyDecoder reply);
 
     /**
-     * Repositions were answered; items that were refused say so in their own result and have no destination.
+     * Called with the reply to a request for rebuilds or moves. Each item has its own result; a refused item has no
+     * destination.
      *
-     * <p>{@link ReserveAction#ACCEPT}: the tables hold every destination as a running reposition, which ends with
-     * {@link ExtentProtocol#endReposition}, or with {@link ExtentProtocol#freeForReposition} if it was never begun.
+     * <p>Returning {@link ReserveAction#ACCEPT} records every destination as a running copy. End each with
+     * {@link ExtentProtocol#endReposition}, or with {@link ExtentProtocol#freeForReposition} if it never started.
      *
-     * @param correlationId of the request.
-     * @param version       space version of the request.
-     * @param reply         valid only during the call.
-     * @return what becomes of the destinations; unless overridden, they are given back.
+     * @param correlationId the id of the request.
+     * @param version the space version of the request.
+     * @param reply the reply; valid only during the call.
+     * @return what the client should do with the destinations; by default, it releases them.
      */
     default ReserveAction onRepositionReserved(
             final long correlationId, final long version, final ReserveForRepositionReplyDecoder reply) {
@@ -44,104 +46,126 @@ public interface ExtentListener {
     }
 
     /**
-     * A segment of the {@link RepositionQueue} may be rebuilt or moved now: its destination is reserved, and it holds a slot at either end until
-     * {@link ExtentProtocol#endReposition(Reposition, boolean)} tells that it has ended.
+     * Called when the application may start copying a segment from the {@link RepositionQueue}. The destination is
+     * reserved, and the copy holds slots at its sources and destination until
+     * {@link ExtentProtocol#endReposition(Reposition, boolean)} is called.
      *
-     * @param reposition with the chunks to read from and to write to.
+     * @param reposition the copy, with the chunks to read from and write to.
      */
     default void onReposition(final Reposition reposition) {}
 
     /**
-     * A segment of the {@link RepositionQueue} cannot be rebuilt: too few of its sources are left. It stays in the queue, and goes on if a LOST one comes back.
+     * Called when a segment in the {@link RepositionQueue} cannot be rebuilt, because too few sources are left. It
+     * stays in the queue, and the rebuild resumes if a LOST source returns.
      *
-     * @param reposition whose extent has lost its data.
+     * @param reposition the rebuild whose extent has lost its data.
      */
     default void onUnrecoverable(final Reposition reposition) {}
 
     /**
-     * Balance wants segments to leave a chunk; told only after {@link ExtentProtocol#takeMoves}. Put some in the {@link RepositionQueue}, each
-     * {@link Reposition#forBalance for balance}, unless {@link ExtentProtocol#balance} does that.
+     * Called when the balance plan requests that data be moved off a chunk; only after
+     * {@link ExtentProtocol#takeMoves}. Add segments to the {@link RepositionQueue}, each marked
+     * {@link Reposition#forBalance for balance}, unless {@link ExtentProtocol#balance} does that for you.
      *
-     * @param chunk id.
-     * @param tier  of the segments.
-     * @param bytes nominal; they add to what was told of this chunk and tier since {@link #onMovesVoid}.
+     * @param chunk the chunk id.
+     * @param tier the tier of the segments to move.
+     * @param bytes the nominal size to move, in addition to earlier requests for this chunk and tier since the last
+     *     {@link #onMovesVoid}.
      */
     default void onMoves(final int chunk, final Tier tier, final long bytes) {}
 
-    /** There is a new plan: forget what is left of all {@link #onMoves}, and remove the moves for balance that still wait. Those that run go on. */
+    /**
+     * Called when a new balance plan cancels all earlier {@link #onMoves} requests. Discard their remaining bytes, and
+     * remove waiting balance moves from the queue. Running moves continue.
+     */
     default void onMovesVoid() {}
 
     /**
-     * A move {@link Reposition#forBalance for balance} was refused, and has left the queue. After {@link Reason#NOTHING_TO_BALANCE} forget what is left of its chunk's
-     * bytes; after {@link Reason#SIBLINGS_IN_THE_WAY}, or any other, try another segment.
+     * Called when a move {@link Reposition#forBalance for balance}, spread or locality was refused and has left the
+     * queue. After {@link Reason#NOTHING_TO_BALANCE}, discard the remaining bytes requested for its chunk. After
+     * {@link Reason#SIBLINGS_IN_THE_WAY} or any other reason, try another segment.
      *
-     * @param move with its {@link Reposition#reason}.
+     * @param move the move, whose {@link Reposition#reason()} explains the refusal.
      */
     default void onMoveRefused(final Reposition move) {}
 
     /**
-     * A rebuild or move was refused because it {@link Reposition#lacksDestination}, and stays in the queue. Another segment of its extent may be moved meanwhile. Called
-     * for each refusal.
+     * Called each time a rebuild or move is refused because it {@link Reposition#lacksDestination lacks a destination}.
+     * It stays in the queue, and another segment of its extent may be moved meanwhile.
      *
-     * @param reposition that waits.
+     * @param reposition the waiting rebuild or move.
      */
     default void onNoDestination(final Reposition reposition) {}
 
     /**
-     * A copy must stop, because its slots go to others: no command was answered for {@code EM_SESSION_TIMEOUT_MS}, or the server tells that it has taken them back. Break it
-     * off, end it with {@link ExtentProtocol#endReposition(Reposition, boolean)} as any other, and ask for it again. Its space stays reserved until then.
+     * Called once for each copy that must stop because its slots are being reclaimed: either no command was answered
+     * for {@code EM_SESSION_TIMEOUT_MS}, or the server reports that the slots have expired. Abort the copy, end it with
+     * {@link ExtentProtocol#endReposition(Reposition, boolean)}, and queue it again. Its space stays reserved until it
+     * is ended.
      *
-     * @param number of the reposition; told once. One that was ended by its destination is told too while others like it run.
+     * @param number the copy's {@link Reposition#number() number}. A copy that was already ended by its destination
+     *     rather than by its number may be named too, while identical copies are still running.
      */
     default void onStopReposition(final long number) {}
 
-    /** The same for all sinks and elevates that run: break them off, and {@link ExtentProtocol#releaseSlot release} their slots. None begins before the server is heard again. */
+    /**
+     * Called when all running sinks and elevates must stop, because no command was answered for
+     * {@code EM_SESSION_TIMEOUT_MS}. Abort them and {@link ExtentProtocol#releaseSlot release} their slots. No slot can
+     * be acquired until the server replies again.
+     */
     default void onStopCommands() {}
 
     /**
-     * More commands may run that need no reservation, and some wait: {@link ExtentProtocol#tryAcquireSlot} takes a slot for each.
+     * Called when slots have become available for waiting sinks or elevates. Acquire each with
+     * {@link ExtentProtocol#tryAcquireSlot}.
      *
-     * @param kind  of the commands.
-     * @param chunk id; 0 where the slots are those of the whole cluster.
-     * @param slots that are free.
+     * @param kind the kind of operation.
+     * @param chunk the id of the lease owner; 0 for cluster-wide slots.
+     * @param slots the number of free slots.
      */
     default void onSlots(final CommandKind kind, final int chunk, final int slots) {}
 
     /**
-     * How many segments the extents in the tables have; asked as each report ends. Stowage keeps room to rebuild the widest that are in use, so a width that none has any more should be
-     * left out. Who does not tell is taken to have every width that it was ever granted in a pool, until it holds nothing there.
+     * Returns the widths (numbers of segments) of the application's extents; called at the end of each space report.
+     * Stowage reserves rebuild headroom for the widest extents in use, so omit widths that no longer occur. Without
+     * this information, it assumes every width that it has granted to this extent manager in a pool, until the extent
+     * manager has no data there.
      *
-     * @return a set: bit n for extents of n segments, replicas or data and parity together, temporary ones not counted; 0: not told.
+     * @return a bit mask in which bit n is set if there are extents of n segments, counting replicas or data and parity
+     *     shards but not temporary replicas; 0 (the default) if not reported.
      */
     default long extentWidths() {
         return 0;
     }
 
     /**
-     * How much of a chunk's data is on the node where its volume is attached; asked for each row of each space report. Balance plans to leave that much there.
-     * Call {@link ExtentProtocol#reportSpace} when it changes because a volume has moved. Not read below feature level 4.
+     * Returns the size of a chunk's local replicas: those whose volume is attached to the chunk's node. It is called
+     * for each row of each space report, and balancing plans to leave that much data in place. Call
+     * {@link ExtentProtocol#reportSpace} when the value changes because a volume has moved. Ignored below feature level
+     * 4.
      *
-     * @param chunk      id.
-     * @param spaceClass number of {@link SpaceClass}.
-     * @return nominal bytes of such replicas.
+     * @param chunk the chunk id.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @return the nominal size of these replicas, in bytes.
      */
     default long localBytes(final int chunk, final int spaceClass) {
         return 0;
     }
 
     /**
-     * Which chunks should own a lease, as {@link ExtentProtocol#findLeaseOwners} asked.
+     * Called with the reply to {@link ExtentProtocol#findLeaseOwners}.
      *
-     * @param correlationId of the question.
-     * @param ranked        the best first; valid only during the call.
+     * @param correlationId the id of the query.
+     * @param ranked the candidates for owning the extent's lease, best first; valid only during the call.
      */
     default void onLeaseOwners(final long correlationId, final LeaseOwnerReplyDecoder.RankedDecoder ranked) {}
 
     /**
-     * Answers {@link ExtentProtocol#queryPrefetch}.
+     * Called with the reply to {@link ExtentProtocol#queryPrefetch}.
      *
-     * @param correlationId of the query.
-     * @param extents       refill the stock up to this many, and release what exceeds it by half.
+     * @param correlationId the id of the query.
+     * @param extents the number of placements that may be prefetched. Refill the stock up to this number, and release
+     *     the excess if the stock exceeds it by half.
      */
     default void onPrefetchAllowance(final long correlationId, final long extents) {}
 
@@ -165,47 +189,53 @@ public interface ExtentListener {
     default void onPlacementsChecked(
             final long correlationId, final PlacementCheckReplyDecoder.RejectedDecoder rejected) {}
 
-    /** The server may no longer know what it has granted: its state was lost or restored, or this extent manager was removed. Drop all prefetched placements. */
+    /**
+     * Called when the server may have lost this extent manager's reservations, because its state was lost or restored,
+     * or the extent manager was removed. Drop all prefetched placements.
+     */
     default void onReservationsLost() {}
 
     /**
-     * A chunk should own leases no longer, or may again: it became silent, isolated or ailing, or is well.
+     * Called when a chunk should stop owning leases because it is unresponsive, isolated or degraded, and again when it
+     * has recovered.
      *
-     * @param chunk  id.
-     * @param mayOwn false: give its leases to others.
+     * @param chunk the chunk id.
+     * @param mayOwn true if it may own leases again; false if its leases should go to other chunks.
      */
     default void onLeaseHint(final int chunk, final boolean mayOwn) {}
 
     /**
-     * The set of capabilities changed that all extent managers have: from now on each must have them. Also called after connecting.
+     * Called when the enabled capabilities of extent managers have changed, and after the first connection if any are
+     * enabled. Every extent manager must support them from now on.
      *
-     * @param enabled bits.
+     * @param enabled the bit mask of all enabled capabilities.
      */
     default void onCapabilities(final long enabled) {}
 
     /**
-     * The enabled capabilities of chunks have changed: every chunk has them, so they may be used. If any are enabled, the first call comes before
-     * {@link #onReady}. A change during a disconnection is passed on after reconnecting. Needs a server of version 0.4.
+     * Called when the enabled capabilities of chunks have changed. Every chunk supports them, so they may be used. If
+     * any are enabled, the first call comes before {@link #onReady}. A change during a disconnection is passed on after
+     * reconnecting. Needs a server of version 0.4.
      *
      * @param enabled the bit mask of all enabled capabilities.
      */
     default void onChunkCapabilities(final long enabled) {}
 
     /**
-     * Space was given back.
+     * Called when the server has confirmed the release of a reservation.
      *
-     * @param correlationId of the request.
+     * @param correlationId the id of the request.
      */
     default void onFreed(final long correlationId) {}
 
     /**
-     * A request was refused: nothing was reserved or given back.
+     * Called when a whole request was refused, so that nothing was reserved or released.
      *
-     * @param correlationId of the request.
-     * @param result        why.
-     * @param reason        what stands behind it.
-     * @param expected      figure of the reason.
-     * @param found         figure of the reason.
+     * @param correlationId the id of the request.
+     * @param result the result code.
+     * @param reason the detailed reason.
+     * @param expected the limit or value that the server expected; its meaning depends on the reason.
+     * @param found the value that the server found; its meaning depends on the reason.
      */
     default void onRefused(
             final long correlationId,
@@ -215,73 +245,77 @@ public interface ExtentListener {
             final long found) {}
 
     /**
-     * No reply came in time, or the session was lost: whether the request took effect is not known. Asking again is safe;
-     * what the first try reserved disappears with the next report. A reply that still comes is dropped.
+     * Called when a request's outcome is unknown, because it timed out or the session was lost. Requesting the space
+     * again is safe: the next report releases whatever the first attempt reserved. A late reply is dropped.
      *
-     * @param correlationId of the request.
+     * @param correlationId the id of the request.
      */
     default void onUnknown(final long correlationId) {}
 
     /**
-     * The server knows this extent manager: requests are taken from now on.
+     * Called when the extent manager has registered with the server, so that requests can be sent. It is called again
+     * after each reconnect.
      *
-     * @param version space version of new requests.
+     * @param version the space version that new requests use.
      */
     default void onReady(final long version) {}
 
     /**
-     * A report took effect: reservations of lower versions are settled.
+     * Called when the server has applied a space report, which replaces all reservations of lower versions.
      *
-     * @param version  of the report.
-     * @param rows     of the report.
-     * @param position log position.
+     * @param version the space version of the report.
+     * @param rows the number of rows in the report.
+     * @param position the log position at which it was applied.
      */
     default void onReported(final long version, final long rows, final long position) {}
 
     /**
-     * A report did not take effect; the next one is tried by itself.
+     * Called when a space report was refused or timed out. The client sends another one automatically.
      *
-     * @param version  of the report.
-     * @param result   why; {@link ResultCode#NULL_VAL} where no reply came in time.
-     * @param reason   what stands behind it.
-     * @param expected figure of the reason.
-     * @param found    figure of the reason.
+     * @param version the space version of the report.
+     * @param result the result code, or {@link ResultCode#NULL_VAL} after a timeout.
+     * @param reason the detailed reason.
+     * @param expected the limit or value that the server expected; its meaning depends on the reason.
+     * @param found the value that the server found; its meaning depends on the reason.
      */
     default void onReportFailed(
             final long version, final ResultCode result, final Reason reason, final long expected, final long found) {}
 
     /**
-     * A delta was refused or got no reply: a full report that holds what it told is asked for by itself.
+     * Called when a delta was refused or got no reply. The client automatically sends a full report that includes the
+     * change.
      *
-     * @param result   why; {@link ResultCode#NULL_VAL} where no reply came in time, or the session was lost.
-     * @param reason   what stands behind it.
-     * @param expected figure of the reason.
-     * @param found    figure of the reason.
+     * @param result the result code, or {@link ResultCode#NULL_VAL} after a timeout or a lost session.
+     * @param reason the detailed reason.
+     * @param expected the limit or value that the server expected; its meaning depends on the reason.
+     * @param found the value that the server found; its meaning depends on the reason.
      */
     default void onDeltaFailed(final ResultCode result, final Reason reason, final long expected, final long found) {}
 
     /**
-     * The server refused this extent manager for good (a newer incarnation is known, another cluster, not authorised):
-     * nothing is sent any more.
+     * Called when the server has refused this extent manager permanently, for example because a newer incarnation
+     * exists, it belongs to another cluster, or it is not authorised. The client sends no further commands.
      *
-     * @param result   why.
-     * @param reason   what stands behind it.
-     * @param expected figure of the reason.
-     * @param found    figure of the reason.
+     * @param result the result code.
+     * @param reason the detailed reason.
+     * @param expected the limit or value that the server expected; its meaning depends on the reason.
+     * @param found the value that the server found; its meaning depends on the reason.
      */
     default void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {}
 
     /**
-     * The modes of migrating, draining and elevating are told for the first time, or have changed.
+     * Called when the cluster's data movement modes first become known, and whenever they change.
      *
-     * @param migrate what to migrate first; {@link MigrateStrategy#NOT_ALLOWED} from a server that steers nothing.
-     * @param drain   how hard to sink data out of the performance tier.
-     * @param elevate whether elevating is allowed.
+     * @param migrate which kinds of moves have priority; {@link MigrateStrategy#NOT_ALLOWED} if the server does not
+     *     direct moves, as below feature level 3.
+     * @param drain how aggressively to sink data from the PERFORMANCE tier to the CAPACITY tier.
+     * @param elevate whether data may move up to the PERFORMANCE tier.
      */
     default void onModes(final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {}
 
     /**
-     * Whether the client reads the modes of all pools for {@link #onPoolModes}, which takes a query in each session and after each change.
+     * Returns whether the client should fetch the modes of all pools for {@link #onPoolModes}. That costs a query in
+     * each session and after each change.
      *
      * @return false unless overridden.
      */
@@ -290,58 +324,62 @@ public interface ExtentListener {
     }
 
     /**
-     * The modes of one pool. Called for every pool in each session, and whenever the modes of any pool have changed. Never called below feature level 4,
-     * where {@link #onModes} holds for all pools.
-     * Called only if {@link #wantsPoolModes} returns true.
+     * Called with the data movement modes of one pool, if {@link #wantsPoolModes} returns true. It is called for every
+     * pool in each session, and whenever the modes of any pool change. Never called below feature level 4, where
+     * {@link #onModes} applies to all pools.
      *
-     * @param pool    id.
-     * @param migrate the order of moves in its CAPACITY tier.
-     * @param drain   how hard to sink data out of its PERFORMANCE tier.
-     * @param elevate whether elevating is allowed.
+     * @param pool the pool id.
+     * @param migrate which kinds of moves have priority in its CAPACITY tier.
+     * @param drain how aggressively to sink data from its PERFORMANCE tier.
+     * @param elevate whether data may move up to its PERFORMANCE tier.
      */
     default void onPoolModes(
             final int pool, final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {}
 
     /**
-     * The server has changed a mode, because of these loads; {@link #onModes} has told the modes. Not told where the event is lost and a heartbeat brings the news.
+     * Called after {@link #onModes} with the tier usage that caused a mode change. Not called if the event was lost and
+     * the new modes arrived in a heartbeat reply.
      *
-     * @param capacityLoadPpm    how full the CAPACITY tier is, parts per million; it decides what to migrate.
-     * @param performanceLoadPpm the same of PERFORMANCE, which decides drain and elevate.
+     * @param capacityLoadPpm the usage of the CAPACITY tier in parts per million, which determines the migration mode.
+     * @param performanceLoadPpm the usage of the PERFORMANCE tier in parts per million, which determines the sink and
+     *     elevate modes.
      */
     default void onModeCause(final long capacityLoadPpm, final long performanceLoadPpm) {}
 
     /**
-     * The load of the PERFORMANCE tier is told for the first time, or has changed. A server of 0.2 tells none.
+     * Called when the usage of the PERFORMANCE tier first becomes known, and whenever it changes. A server of version
+     * 0.2 does not report it.
      *
-     * @param loadPpm how full the tier is, parts per million.
+     * @param loadPpm how full the tier is, in parts per million.
      */
     default void onPerformanceLoad(final long loadPpm) {}
 
     /**
-     * The versions of topology and node map are told for the first time, or have changed: whoever holds a map of other versions
-     * pulls it anew.
+     * Called when the topology and node map versions first become known, and whenever they change. An application that
+     * caches the topology should fetch it again if its versions differ.
      *
-     * @param topologyVersion of the server.
-     * @param nodeMapVersion  of the server.
+     * @param topologyVersion the server's version of the topology.
+     * @param nodeMapVersion the server's version of the set of nodes.
      */
     default void onTopology(final long topologyVersion, final long nodeMapVersion) {}
 
     /**
-     * Another member of the cluster leads. The session goes on there by itself: {@link #onReady} tells when new requests are
-     * taken, and reservations that were not answered are sent again before them, under a version of their own. What gives space back and was not
-     * answered ends with {@link #onUnknown} right after this; the next report settles it.
+     * Called when the cluster has a new leader. The session continues with it automatically, and {@link #onReady} is
+     * called when new requests can be sent. Unanswered reservations are resent first, under a new space version.
+     * Unanswered releases end with {@link #onUnknown} right after this call, and the next report accounts for them.
      *
-     * @param memberId of the new leader.
+     * @param memberId the id of the new leader.
      */
     default void onLeaderChange(final int memberId) {}
 
     /**
-     * Another event came: slots, chunk states, capabilities, lease owners.
+     * Called with the raw frame of events about slots, chunk states, capabilities and lease owners, and of any message
+     * that has no callback of its own.
      *
-     * @param templateId of the message.
-     * @param buffer     with the frame; valid only during the call.
-     * @param offset     of its message header, bytes.
-     * @param length     of the frame, bytes.
+     * @param templateId the SBE template id of the message.
+     * @param buffer the buffer that holds the frame; valid only during the call.
+     * @param offset the byte offset of its message header.
+     * @param length the length of the frame in bytes.
      */
     default void onEvent(final int templateId, final DirectBuffer buffer, final int offset, final int length) {}
 }

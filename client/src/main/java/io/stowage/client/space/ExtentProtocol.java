@@ -14,42 +14,46 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The extent manager's side of the protocol: makes itself known, sends requests under the current space version, follows
- * each to its end, keeps the ledger, and reports.
+ * The extent manager's side of the protocol, as a state machine. It registers with the server, sends requests under the
+ * current space version, tracks their outcomes, maintains the ledger, and sends space reports.
  *
- * <p>Time comes in as a parameter, frames leave through a {@link FrameSink}: the same code runs over Aeron
- * ({@code ExtentManagerClient}) and in the simulator. The driver calls {@link #onConnected} when a session opens,
- * {@link #onFrame} for each frame, {@link #poll} in every duty cycle, and {@link #onDisconnected} when the session is lost.
+ * <p>The caller supplies the time, and frames are sent through a {@link FrameSink}, so the same code runs in
+ * {@code ExtentManagerClient} and in the simulator. Call {@link #onConnected} when a session opens, {@link #onFrame}
+ * for each received frame, {@link #poll} in every duty cycle, and {@link #onDisconnected} when the session is lost.
  *
- * <p>When a session is lost, all requests in flight end with an unknown outcome, and the version is raised before the next
- * request, so that what is still under way from the old session cannot touch what the new one reserves. Where another member of a
- * cluster leads, reservations are sent again instead: what their first tries reserved disappears with the next report.
+ * <p>When a session is lost, all requests in flight end with an unknown outcome. The version is raised before the next
+ * request, so that delayed messages from the old session cannot affect new reservations. After a leader change,
+ * reservations are resent instead, and the next report releases whatever their first attempts reserved.
  *
- * <p>An extent manager that starts takes a version above its last report <em>and</em> above every reservation that an
- * earlier incarnation left, so that its first report settles them all.
+ * <p>At startup, the protocol chooses a version above both the last report and every reservation left by an earlier
+ * incarnation, so that its first report clears them all.
  *
- * <p>What happens to the application's tables is told in these calls, each at the moment at which the tables change:
+ * <p>Make the matching call at the moment when the application's extent table changes:
  *
  * <pre>
- *  tables                                         call                                      what the server hears
- *  took the locations of a reply                  ACCEPT, or DEFER and commit               the next report
- *  will not take them                             ABANDON, or DEFER and abandon             given back at once
- *  dropped a location that was never written      free; VERSION_ENDED: removeSegments       given back at once
- *  dropped a segment                              removeSegments                            a delta, or the next report
- *  made a thick segment thin                      makeThin                                  a delta, or the next report
- *  took the destination of a reposition           ACCEPT, or DEFER and commit               the next report
- *  never began the reposition                     freeForReposition; VERSION_ENDED:         given back at once
- *                                                 endReposition(false)
- *  finished or gave up the reposition             endReposition                             a delta, or the next report
+ *  The application                      Call                           The server receives
+ *  stores the locations of a reply      ACCEPT, or DEFER and commit    the next report
+ *  does not use them                    ABANDON, or DEFER and abandon  an immediate release
+ *  drops a segment it never wrote       free (1)                       an immediate release
+ *  deletes a segment                    removeSegments                 a delta, or the next report
+ *  makes a thick segment thin           makeThin                       a delta, or the next report
+ *  accepts the destination of a copy    ACCEPT, or DEFER and commit    the next report
+ *  never starts the copy                freeForReposition (2)          an immediate release
+ *  finishes or aborts the copy          endReposition                  a delta, or the next report
+ *
+ *  If the call returns VERSION_ENDED, use (1) removeSegments or (2) endReposition(..., false) instead.
  * </pre>
  *
- * A segment is named by its chunk, class, size and the version of the request that reserved it. Once
- * {@link ExtentListener#onReported} told a higher version, 0 will do in its place, so that tables need to keep versions only
- * for what is new. Versions mean nothing beyond the life of this object: for what the ledger was preloaded with it is 0. Whether a change goes as a delta or shows in the next report is decided here: by whether the report in
- * force holds the segment. Deltas are queued while a report is sent, while the session is lost, and under back pressure; none
- * is ever sent twice; and what cannot be told by deltas is told by a report, by itself.
+ * <p>A segment is identified by its chunk, space class and size, and by the version of the request that reserved it.
+ * Once {@link ExtentListener#onReported} has been called with a higher version, 0 may be passed instead, so the
+ * application needs to remember versions only for new segments. Versions are valid only for the life of this object;
+ * use 0 for preloaded segments.
  *
- * <p>Allocates nothing in the steady state. Not thread-safe.
+ * <p>A change is sent as a delta if the server's current report contains the segment, and otherwise appears in the next
+ * report. Deltas are queued while a report is in flight, while there is no session, and under back pressure. None is
+ * sent twice; if deltas cannot convey a change, a full report is sent automatically.
+ *
+ * <p>Does not allocate in the steady state. Not thread-safe.
  */
 public final class ExtentProtocol {
     private final ExtentLedger ledger;
@@ -74,12 +78,12 @@ public final class ExtentProtocol {
     private @Nullable FrameSink sink;
 
     /**
-     * Makes a protocol that waits for its first session.
+     * Creates a protocol that waits for its first session.
      *
-     * @param settings times and sizes.
-     * @param ledger   preloaded with what the tables hold, not started.
-     * @param identity of the extent manager.
-     * @param listener to be told.
+     * @param settings the intervals, timeouts and size limits.
+     * @param ledger a ledger that is preloaded with the existing segments and has not been started.
+     * @param identity the extent manager's identity.
+     * @param listener the listener for replies and events.
      */
     public ExtentProtocol(
             final ExtentSettings settings,
@@ -112,9 +116,9 @@ public final class ExtentProtocol {
     }
 
     /**
-     * A session opened.
+     * Handles a newly opened session. Registration starts at the next poll.
      *
-     * @param newSink to its server.
+     * @param newSink sends frames in that session.
      */
     public void onConnected(final FrameSink newSink) {
         if (connector.state() != ExtentState.STOPPED) {
@@ -124,18 +128,18 @@ public final class ExtentProtocol {
         }
     }
 
-    /** The session was lost: the outcome of every request in flight is unknown. */
+    /** Handles the loss of the session. Every request in flight ends with an unknown outcome. */
     public void onDisconnected() {
         forgetSession();
         connector.onDisconnected(states.onDisconnected());
     }
 
     /**
-     * Another member of the cluster leads, and the session goes on with it. Reservations that were not answered are sent again, under
-     * their correlation ids and a version of their own; the outcome of everything else in flight is unknown.
+     * Continues the session with a new cluster leader. Unanswered reservations are resent with their original
+     * correlation ids and a new space version; all other requests in flight end with an unknown outcome.
      *
-     * @param newSink to the new leader.
-     * @param nowNs   time.
+     * @param newSink sends frames to the new leader.
+     * @param nowNs the current time, in nanoseconds of a monotonic clock.
      */
     public void onLeaderChange(final FrameSink newSink, final long nowNs) {
         forgetSession();
@@ -155,20 +159,21 @@ public final class ExtentProtocol {
     }
 
     /**
-     * No session will ever open: the server refused for good.
+     * Stops the protocol and notifies the listener, because the server has permanently refused a session.
      *
-     * @param result why.
-     * @param reason what stands behind it.
+     * @param result the result code of the refusal.
+     * @param reason the detailed reason.
      */
     public void stop(final ResultCode result, final Reason reason) {
         connector.stop(result, reason, 0, 0);
     }
 
     /**
-     * One step of the duty cycle: timeouts, making itself known, heartbeats, deltas, reports.
+     * Runs one step of the duty cycle: checks timeouts, registers with the server, and sends heartbeats, deltas, queued
+     * repositions and reports.
      *
-     * @param nowNs time.
-     * @return how much was done; 0 for nothing.
+     * @param nowNs the current time, in nanoseconds of a monotonic clock.
+     * @return the amount of work done; 0 if idle.
      */
     public int poll(final long nowNs) {
         final FrameSink out = sink;
@@ -193,23 +198,24 @@ public final class ExtentProtocol {
     }
 
     /**
-     * A frame arrived.
+     * Handles a frame from the server.
      *
-     * @param frame  valid only during the call.
-     * @param offset of its message header, bytes.
-     * @param length of the frame, bytes.
-     * @param nowNs  time.
-     * @return false to get the same frame again later: the listener asked for it.
+     * @param frame the buffer that holds the frame; used only during the call.
+     * @param offset the byte offset of its message header.
+     * @param length the length of the frame in bytes.
+     * @param nowNs the current time, in nanoseconds of a monotonic clock.
+     * @return true if the frame was consumed; false if the listener requested that it be delivered again later.
      */
     public boolean onFrame(final DirectBuffer frame, final int offset, final int length, final long nowNs) {
         return replies.onFrame(frame, offset, length, nowNs);
     }
 
     /**
-     * Asks for locations, under the current space version.
+     * Requests chunks and space for new extents, under the current space version. The reply goes to
+     * {@link ExtentListener#onReserved}.
      *
-     * @param request with at least one item; unchanged, so that it may be sent again.
-     * @param nowNs   time.
+     * @param request a request with at least one item; it may be sent again.
+     * @param nowNs the current time, in nanoseconds of a monotonic clock.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long reserve(final ReserveRequest request, final long nowNs) {
@@ -217,11 +223,11 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Asks for sources and destinations of segments to rebuild or move, under the current space version. The reply comes to
-     * {@link ExtentListener#onRepositionReserved}.
+     * Requests sources and destinations for segments to rebuild or move, under the current space version. The reply
+     * goes to {@link ExtentListener#onRepositionReserved}.
      *
-     * @param request with at least one item; unchanged, so that it may be sent again.
-     * @param nowNs   time.
+     * @param request a request with at least one item; it may be sent again.
+     * @param nowNs the current time, in nanoseconds of a monotonic clock.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long reserveReposition(final RepositionRequest request, final long nowNs) {
@@ -229,19 +235,19 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Gives back locations that the ledger took and nothing was written to: lowers the ledger under the version that
-     * reserved them, and tells the server, so that the space is free at once. Only for what is still as it was reserved; what
-     * was made thin or was a reposition's destination is removed instead.
+     * Releases reserved segments that are in the ledger but were never written, so that their space is free
+     * immediately. Use it only for segments that are unchanged since their reservation; for one that was made thin or
+     * created by a copy, use {@link #removeSegments}.
      *
-     * @param version      of the request that reserved them.
-     * @param spaceClass   number of {@link SpaceClass}.
-     * @param segmentBytes nominal bytes of each segment.
-     * @param chunks       ids, one a segment.
-     * @param from         first index to be used.
-     * @param count        how many.
-     * @param nowNs        time.
-     * @return the correlation id, or a negative {@link OfferCode}; {@link OfferCode#VERSION_ENDED} once a report covers the
-     *     version: {@link #removeSegments} then.
+     * @param version the space version of the request that reserved them.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segmentBytes the nominal size of each segment.
+     * @param chunks the chunk id of each segment.
+     * @param from the first index to read in {@code chunks}.
+     * @param count the number of segments.
+     * @param nowNs the current time, in nanoseconds of a monotonic clock.
+     * @return the correlation id, or a negative {@link OfferCode}. {@link OfferCode#VERSION_ENDED} means that a report
+     *     covers the version; call {@link #removeSegments} instead.
      */
     public long free(
             final long version,
@@ -255,17 +261,17 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Gives back destinations of repositions that the ledger took and that were never begun: nothing was written there.
+     * Releases reserved copy destinations that are in the ledger but whose copies never started.
      *
-     * @param version      of the request that reserved them.
-     * @param spaceClass   number of {@link SpaceClass}.
-     * @param segmentBytes nominal bytes of each segment.
-     * @param chunks       ids of the destinations, one a segment.
-     * @param from         first index to be used.
-     * @param count        how many.
-     * @param nowNs        time.
-     * @return the correlation id, or a negative {@link OfferCode}; {@link OfferCode#VERSION_ENDED} once a report covers the
-     *     version: {@link #endReposition} as failed then.
+     * @param version the space version of the request that reserved them.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segmentBytes the nominal size of each segment.
+     * @param chunks the destination chunk id of each segment.
+     * @param from the first index to read in {@code chunks}.
+     * @param count the number of segments.
+     * @param nowNs the current time, in nanoseconds of a monotonic clock.
+     * @return the correlation id, or a negative {@link OfferCode}. {@link OfferCode#VERSION_ENDED} means that a report
+     *     covers the version; end the copies as failed with {@link #endReposition} instead.
      */
     public long freeForReposition(
             final long version,
@@ -283,29 +289,30 @@ public final class ExtentProtocol {
     }
 
     /**
-     * The tables took a location, or a destination, of a deferred reply.
+     * Adds one segment or copy destination of a {@link ReserveAction#DEFER deferred} reply to the ledger. Call it when
+     * the application stores that location in its extent table.
      *
-     * @param correlationId of the request.
-     * @param spaceClass    number of {@link SpaceClass}.
-     * @param segmentBytes  nominal bytes.
-     * @param chunk         id.
-     * @return false if no such reply is deferred: the location must not be used.
+     * @param correlationId the id of the request.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segmentBytes the nominal size of the segment.
+     * @param chunk the chunk id.
+     * @return false if no such reply is deferred; the location must then not be used.
      */
     public boolean commit(final long correlationId, final int spaceClass, final long segmentBytes, final int chunk) {
         return states.commit(correlationId, spaceClass, segmentBytes, chunk);
     }
 
     /**
-     * Locations, or destinations, of a deferred reply will not be in the tables: gives them back, as far as the channel takes it; else the next
-     * report does.
+     * Releases segments or copy destinations of a {@link ReserveAction#DEFER deferred} reply that the application will
+     * not use. If the release cannot be sent now, the next report frees the space.
      *
-     * @param correlationId of the request.
-     * @param spaceClass    number of {@link SpaceClass}.
-     * @param segmentBytes  nominal bytes of each segment.
-     * @param chunks        ids, one a segment.
-     * @param from          first index to be used.
-     * @param count         how many.
-     * @param nowNs         time.
+     * @param correlationId the id of the request.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segmentBytes the nominal size of each segment.
+     * @param chunks the chunk id of each segment.
+     * @param from the first index to read in {@code chunks}.
+     * @param count the number of segments.
+     * @param nowNs the current time, in nanoseconds of a monotonic clock.
      * @return false if no such reply is deferred.
      */
     public boolean abandon(
@@ -320,9 +327,10 @@ public final class ExtentProtocol {
     }
 
     /**
-     * All is decided about a deferred reply: its request ends.
+     * Completes a {@link ReserveAction#DEFER deferred} reply, after each of its locations has been committed or
+     * abandoned.
      *
-     * @param correlationId of the request.
+     * @param correlationId the id of the request.
      * @return false if no such reply is deferred.
      */
     public boolean settle(final long correlationId) {
@@ -330,15 +338,17 @@ public final class ExtentProtocol {
     }
 
     /**
-     * The tables dropped segments: replicas were removed or replaced, or their extents are gone.
+     * Records that the application has deleted segments from its extent table, because they were replaced or their
+     * extents were removed.
      *
-     * @param version      of the request that reserved them; 0 or any version below the last report for what was reported.
-     * @param chunk        id.
-     * @param spaceClass   number of {@link SpaceClass}.
-     * @param segments     count.
-     * @param segmentBytes nominal bytes of each.
-     * @throws IllegalArgumentException if the tables hold fewer there; nothing is changed.
-     * @throws IllegalStateException    if the version was never in use; nothing is changed.
+     * @param version the space version of the request that reserved them. For segments that a report already covers, 0
+     *     or any version below that of the last report.
+     * @param chunk the chunk id.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segments the number of segments.
+     * @param segmentBytes the nominal size of each.
+     * @throws IllegalArgumentException if the ledger holds fewer such segments; nothing is changed.
+     * @throws IllegalStateException if the version was never in use; nothing is changed.
      */
     public void removeSegments(
             final long version, final int chunk, final int spaceClass, final long segments, final long segmentBytes) {
@@ -346,15 +356,17 @@ public final class ExtentProtocol {
     }
 
     /**
-     * THICK segments became THIN; tier and priority stay.
+     * Records that thick segments have become thin. Their tier and priority do not change.
      *
-     * @param version      of the request that reserved them; 0 or any version below the last report for what was reported.
-     * @param chunk        id.
-     * @param spaceClass   number of the THICK {@link SpaceClass} that they had.
-     * @param segments     count.
-     * @param segmentBytes nominal bytes of each.
-     * @throws IllegalArgumentException if the tables hold fewer there, or the class is not THICK; nothing is changed.
-     * @throws IllegalStateException    if the version was never in use; nothing is changed.
+     * @param version the space version of the request that reserved them. For segments that a report already covers, 0
+     *     or any version below that of the last report.
+     * @param chunk the chunk id.
+     * @param spaceClass the number of their previous, thick {@link SpaceClass}.
+     * @param segments the number of segments.
+     * @param segmentBytes the nominal size of each.
+     * @throws IllegalArgumentException if the ledger holds fewer such segments, or the class is not thick; nothing is
+     *     changed.
+     * @throws IllegalStateException if the version was never in use; nothing is changed.
      */
     public void makeThin(
             final long version, final int chunk, final int spaceClass, final long segments, final long segmentBytes) {
@@ -362,20 +374,21 @@ public final class ExtentProtocol {
     }
 
     /**
-     * A reposition ended at its destination: the rx there became a segment of the same class (of the same version for all that
-     * follows), or is gone, when the copy failed. What became of the segment at its source is for {@link #removeSegments}.
+     * Ends a copy that is identified by its destination. On success, the reserved destination becomes a stored segment
+     * with the same space class and version; on failure, it is released. Remove the replaced segment separately with
+     * {@link #removeSegments}.
      *
-     * <p>Of several that are alike nobody knows which one it was: their slots are free when all have ended. Who tells the {@link Reposition}, or its number, frees
-     * them at once.
+     * <p>Copies with identical arguments cannot be distinguished, so their slots are released only when all of them
+     * have ended. The overloads that take a {@link Reposition} or its number release the slots immediately.
      *
-     * @param version      of the request that reserved the destination; 0 or any version below the last report for what was
-     *                     reported.
-     * @param chunk        id of the destination.
-     * @param spaceClass   number of {@link SpaceClass}.
-     * @param segmentBytes nominal bytes.
-     * @param succeeded    whether the destination holds the segment now.
-     * @throws IllegalArgumentException if the tables hold no such rx there; nothing is changed.
-     * @throws IllegalStateException    if the version was never in use; nothing is changed.
+     * @param version the space version of the request that reserved the destination. If a report already covers it, 0
+     *     or any version below that of the last report.
+     * @param chunk the id of the destination chunk.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segmentBytes the nominal size of the segment.
+     * @param succeeded whether the destination now holds the segment.
+     * @throws IllegalArgumentException if the ledger holds no such incoming copy; nothing is changed.
+     * @throws IllegalStateException if the version was never in use; nothing is changed.
      */
     public void endReposition(
             final long version,
@@ -388,10 +401,12 @@ public final class ExtentProtocol {
     }
 
     /**
-     * A reposition ended that was granted to the {@link #repositions() queue}, as above.
+     * Ends a copy that was started through the {@link #repositions() queue}, and releases its slots. On success, the
+     * destination becomes a stored segment in the ledger; remove the replaced segment separately with
+     * {@link #removeSegments}.
      *
-     * @param reposition that ran; it may be added again.
-     * @param succeeded  whether the destination holds the segment now.
+     * @param reposition the copy that has ended; it may be queued again.
+     * @param succeeded whether the destination now holds the segment.
      */
     public void endReposition(final Reposition reposition, final boolean succeeded) {
         deltas.endReposition(
@@ -405,11 +420,12 @@ public final class ExtentProtocol {
     }
 
     /**
-     * A reposition ended, as above, which is told by its number.
+     * Ends a copy that is identified by its number, and releases its slots. On success, the destination becomes a
+     * stored segment in the ledger; remove the replaced segment separately with {@link #removeSegments}.
      *
-     * @param number    of a reposition that runs.
-     * @param succeeded whether the destination holds the segment now.
-     * @throws IllegalArgumentException if none of that number runs; nothing is changed.
+     * @param number the {@link Reposition#number() number} of a running copy.
+     * @param succeeded whether the destination now holds the segment.
+     * @throws IllegalArgumentException if no copy with that number is running; nothing is changed.
      */
     public void endReposition(final long number, final boolean succeeded) {
         final RunningRepositions.Running ended = running.end(number);
@@ -421,34 +437,35 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Tells of a reposition that still runs when the extent manager restarts, before the first session: it goes on holding its slots. The ledger is preloaded with its
-     * destination.
+     * Declares a copy that is still running after a restart of the extent manager, so that it keeps its slots. Call it
+     * before the first session, and also {@link ExtentLedger#preload preload} its destination into the ledger.
      *
-     * @param number       that {@link Reposition#number} was.
-     * @param chunk        id of the destination.
-     * @param spaceClass   number of {@link SpaceClass}.
-     * @param segmentBytes nominal bytes.
+     * @param number the copy's {@link Reposition#number()} from before the restart.
+     * @param chunk the id of the destination chunk.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segmentBytes the nominal size of the segment.
      */
     public void preloadReposition(final long number, final int chunk, final int spaceClass, final long segmentBytes) {
         running.add(number, 0, chunk, spaceClass, segmentBytes);
     }
 
     /**
-     * Segments that wait to be rebuilt or moved.
+     * Returns the queue of segments that are waiting to be rebuilt or moved. {@link #poll} requests destinations and
+     * slots for them.
      *
-     * @return the queue, which is asked for as long as the client is polled.
+     * @return the queue.
      */
     public RepositionQueue repositions() {
         return states.queue();
     }
 
     /**
-     * Takes part in balance: picks segments as the server asks, and puts them in the {@link #repositions() queue}. {@link ExtentListener#onReposition} tells each move that
-     * may begin.
+     * Enables automatic balancing: the client chooses segments to fulfil the server's balance plan, and adds them to
+     * the {@link #repositions() queue}. {@link ExtentListener#onReposition} is called for each move that may start.
      *
-     * @param segments the application's table.
-     * @return what picks them.
-     * @throws IllegalStateException if it was called before.
+     * @param segments access to the application's extent table.
+     * @return the picker that chooses the segments.
+     * @throws IllegalStateException if balancing was already enabled.
      */
     public MovePicker balance(final MovableSegments segments) {
         final MovePicker picker = new MovePicker(segments, states.queue(), report, connector::extentBytes);
@@ -457,17 +474,20 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Reports what the application's extents survive, and answers the server's stop checks, from feature level 4 on. With {@link #balance}, poor spread is
-     * repaired too.
+     * Enables spread reports, which count how many failures the application's extents survive and answer the server's
+     * checks of whether nodes may stop. Needs feature level 4. With {@link #balance}, poor spread is also repaired.
      *
-     * <p>A held yes stays true only if no segment that was counted is exchanged for one on a chunk that {@link #isInMaintenance}. So end a copy to such a chunk
-     * as failed if it would replace a segment that is current and reachable: a move, or a rebuild whose chunk has come back. Abandon a
-     * {@link ReserveAction#DEFER deferred} allocation on such a chunk, unless its extent is in the index already.
+     * <p>A stop check's approval stays valid only if no counted segment is replaced by one on a chunk that
+     * {@link #isInMaintenance is in maintenance}. Therefore, end a copy to such a chunk as failed if it would replace a
+     * current, reachable segment; this applies to a move, and to a rebuild whose original chunk has returned. Also
+     * abandon a {@link ReserveAction#DEFER deferred} allocation on such a chunk, unless its extent is already in the
+     * index.
      *
-     * @param extents    filled from the application's table, and updated whenever that changes. It serves one protocol.
-     * @param isVerified whether the disk of a chunk, given by its id, is known to have all that the table counts on. A restart puts that in doubt; see
-     *                   {@link #chunkListing}.
-     * @throws IllegalStateException if it was called before.
+     * @param extents an index that the application keeps in sync with its extent table; not shared with another
+     *     protocol.
+     * @param isVerified tests, by chunk id, whether a disk is known to hold all segments that the table expects there.
+     *     After a chunk restarts, that must be checked again; see {@link #chunkListing}.
+     * @throws IllegalStateException if spread reports were already enabled.
      */
     public void reportSpread(final ExtentIndex extents, final IntPredicate isVerified) {
         if (spread.isStarted()) {
@@ -482,9 +502,10 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Whether a chunk may be about to stop. A segment that was moved there would not be among those that a stop check has counted.
+     * Returns whether a chunk's node is in maintenance, and may therefore be about to stop. Moving a segment there
+     * could invalidate the result of a stop check.
      *
-     * @param chunk id.
+     * @param chunk the chunk id.
      * @return whether its node is in maintenance; always false without {@link #reportSpread}.
      */
     public boolean isInMaintenance(final int chunk) {
@@ -497,54 +518,58 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Tells with every heartbeat whether this extent manager takes part in balance. For an application that picks segments itself, by {@link ExtentListener#onMoves};
-     * or to suspend {@link #balance}.
+     * Sets whether this extent manager takes part in balancing; the flag is sent with every heartbeat. Use it if the
+     * application chooses segments itself in {@link ExtentListener#onMoves}, or to suspend {@link #balance}.
      *
-     * @param takes default: false. With false, what was told is void with the next heartbeat.
+     * @param takes whether to accept move requests; false by default. Setting it to false cancels earlier requests at
+     *     the next heartbeat.
      */
     public void takeMoves(final boolean takes) {
         moves.takeMoves(takes);
     }
 
     /**
-     * Begins a command that needs no reservation, if one more may run: a sink of the data of a lease owner, or an elevate. Keep it with the tables before it is sent to
-     * a chunk: whoever restarts tells what still runs to {@link #preloadCommands}.
+     * Tries to acquire a slot for one sink or elevate operation. Persist the operation before sending it to a chunk, so
+     * that it can be passed to {@link #preloadCommands} after a restart.
      *
-     * @param kind  {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}; repositions take their slots with their space.
-     * @param chunk id of the lease owner; any for an elevate, whose slots are those of the whole cluster.
-     * @return false if it must wait: {@link #wantSlots} tells so, and {@link ExtentListener#onSlots} when there is one.
+     * @param kind {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}; rebuilds and moves get their slots with
+     *     their reservation instead.
+     * @param chunk the id of the extent's lease owner; ignored for an elevate, whose slots are cluster-wide.
+     * @return true if the operation may start. Otherwise, call {@link #wantSlots} and wait for
+     *     {@link ExtentListener#onSlots}.
      */
     public boolean tryAcquireSlot(final CommandKind kind, final int chunk) {
         return quotas.tryAcquire(requireQuota(kind), chunk);
     }
 
     /**
-     * A command ended that {@link #tryAcquireSlot} had begun.
+     * Releases a slot acquired with {@link #tryAcquireSlot}, after its operation has ended.
      *
-     * @param kind  as it began.
-     * @param chunk as it began.
+     * @param kind the kind with which the slot was acquired.
+     * @param chunk the chunk id with which the slot was acquired.
      */
     public void releaseSlot(final CommandKind kind, final int chunk) {
         quotas.release(requireQuota(kind), chunk);
     }
 
     /**
-     * Tells how many commands wait for a slot, whenever that changes.
+     * Sets the number of sinks or elevates that are waiting for a slot. Call it whenever that number changes.
      *
-     * @param kind     {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
-     * @param chunk    id of the lease owner.
-     * @param commands that could begin at once.
+     * @param kind {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
+     * @param chunk the id of the lease owner.
+     * @param commands the number of operations that could start immediately.
      */
     public void wantSlots(final CommandKind kind, final int chunk, final int commands) {
         quotas.want(requireQuota(kind), chunk, commands);
     }
 
     /**
-     * Tells what an earlier incarnation began and still runs, before the first session.
+     * Declares sinks or elevates that an earlier incarnation started and that are still running. Call it before the
+     * first session.
      *
-     * @param kind     {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
-     * @param chunk    id of the lease owner.
-     * @param commands that run.
+     * @param kind {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
+     * @param chunk the id of the lease owner.
+     * @param commands the number of running operations.
      */
     public void preloadCommands(final CommandKind kind, final int chunk, final int commands) {
         quotas.preload(requireQuota(kind), chunk, commands);
@@ -560,9 +585,10 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Asks which of an extent's chunks should own its lease; {@link ExtentListener#onLeaseOwners} tells.
+     * Queries which of an extent's chunks should own its lease. The result goes to
+     * {@link ExtentListener#onLeaseOwners}.
      *
-     * @param chunks ids of the chunks with its segments; of equals the first one is named first.
+     * @param chunks the ids of the chunks that hold its segments; their order breaks ties.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long findLeaseOwners(final int... chunks) {
@@ -570,15 +596,15 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Asks how many placements of one kind may be held in {@link ReserveAction#PREFETCH stock}; {@link ExtentListener#onPrefetchAllowance} gets the answer.
-     * Ask every second while you hold any.
+     * Queries how many placements of one kind this extent manager may {@link ReserveAction#PREFETCH prefetch}. The
+     * result goes to {@link ExtentListener#onPrefetchAllowance}. Repeat the query every second while holding any.
      *
-     * @param pool         id; 0: the default pool.
-     * @param spaceClass   number of {@link SpaceClass}.
-     * @param segmentBytes nominal bytes of each segment.
-     * @param segments     of an extent.
-     * @return the correlation id, or a negative {@link OfferCode}; {@link OfferCode#NOT_READY} until the {@link #chunkListing} has shown a server at feature
-     *     level 4.
+     * @param pool the pool id, or 0 for the default pool.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segmentBytes the nominal size of each segment.
+     * @param segments the number of segments per extent.
+     * @return the correlation id, or a negative {@link OfferCode}; {@link OfferCode#NOT_READY} until the
+     *     {@link #chunkListing} has shown a server at feature level 4.
      */
     public long queryPrefetch(final int pool, final int spaceClass, final long segmentBytes, final int segments) {
         final FrameSink out = sink;
@@ -611,9 +637,10 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Asks for a page of chunks; {@link ExtentListener#onEvent} gets the {@code ChunksReply}. Whoever gets no answer asks again.
+     * Queries one page of chunks. The {@code ChunksReply} goes to {@link ExtentListener#onEvent}. The query is not
+     * tracked, so the caller must repeat it if no reply arrives.
      *
-     * @param after id behind which the page begins; 0: the first.
+     * @param after the chunk id after which the page starts, or 0 for the first page.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long queryChunks(final int after) {
@@ -621,12 +648,13 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Tells with every heartbeat what a comparison of the disks with the tables has found, for {@code stowage health}.
+     * Sets the results of comparing the disks with the extent table. They are sent with every heartbeat and shown by
+     * {@code stowage health}.
      *
-     * @param stale   segments that missed a write or are gone from their disks, and are not yet renewed.
-     * @param gone    segments that are gone from their disks, of whose extents too little is left to rebuild them.
-     * @param unknown segments on the disks for which the tables cannot account.
-     * @param failing segments whose copies fail again and again, by their last destinations.
+     * @param stale the segments that missed a write or are missing from their disks, and have not been rebuilt yet.
+     * @param gone the segments that are missing from their disks and have too few sources left for a rebuild.
+     * @param unknown the segments on the disks that the table cannot account for.
+     * @param failing the segments whose copies fail repeatedly, attributed to their last destination.
      */
     public void diskFindings(
             final DiskFinding stale, final DiskFinding gone, final DiskFinding unknown, final DiskFinding failing) {
@@ -654,139 +682,103 @@ public final class ExtentProtocol {
     }
 
     /**
-     * Sets what sinks and pins wait for in a pool, for {@code stowage status} and {@code stowage health}. It is sent with the {@link #reportSpread spread reports}.
+     * Sets a pool's backlog of extents to sink or pin, for {@code stowage status} and {@code stowage health}. It is
+     * sent with the {@link #reportSpread spread reports}.
      *
-     * @param pool         id.
-     * @param sinkBytes    nominal bytes of all segments of the extents that are due to sink.
-     * @param sinksRefused how many of these extents the server has refused space for.
-     * @param pinsRefused  the same of extents that should be pinned.
+     * @param pool the pool id.
+     * @param sinkBytes the nominal size of all segments of the extents that are due to sink.
+     * @param sinksRefused the number of those extents for which the server refused space.
+     * @param pinsRefused the number of extents to be pinned for which the server refused space.
      */
     public void tieringBacklog(final int pool, final long sinkBytes, final int sinksRefused, final int pinsRefused) {
         backlogs.set(new TieringBacklogs.Backlog(pool, sinkBytes, sinksRefused, pinsRefused));
     }
 
-    /** Asks for a report as soon as may be: {@link ExtentListener#onReported} tells when it took effect. */
+    /**
+     * Schedules a space report to be sent as soon as possible. {@link ExtentListener#onReported} is called when the
+     * server has applied it.
+     */
     public void reportSpace() {
         report.want();
     }
 
     /**
-     * Tells with every heartbeat, and at once when it changes, whether extents miss a segment.
+     * Sets whether any extent is missing a segment. The flag is sent with every heartbeat, and immediately when it
+     * changes.
      *
-     * @param needed true while any does.
+     * @param needed true while any extent is missing a segment.
      */
     public void needsRecover(final boolean needed) {
         heartbeat.needsRecover(needed);
     }
 
     /**
-     * Tells with every heartbeat which map of the topology the application holds.
+     * Sets the version of the application's copy of the topology, which is sent with every heartbeat.
      *
-     * @param version of the map; 0: none.
+     * @param version the topology version; 0 if the application has no copy.
      */
     public void topologyVersion(final long version) {
         heartbeat.topologyVersion(version);
     }
 
-    // What is known
-    // ----------------------------------------------------------------------------------------------------
+    // State accessors
 
-    /**
-     * Why the server does not take this extent manager.
-     *
-     * @return null where it does, or has not answered yet.
-     */
+    /** {@return the server's refusal of this extent manager, or null if it was accepted or there is no reply yet} */
     public @Nullable Refusal refusal() {
         return connector.refusal();
     }
 
-    /**
-     * Where this client stands.
-     *
-     * @return its state.
-     */
+    /** {@return the state of the protocol} */
     public ExtentState state() {
         return connector.state();
     }
 
-    /**
-     * Where its report stands.
-     *
-     * @return its state.
-     */
+    /** {@return the progress of the current space report} */
     public ReportState reportState() {
         return report.state();
     }
 
-    /**
-     * Whether a report is asked for or under way.
-     *
-     * @return false once everything asked for was reported.
-     */
+    /** {@return whether a space report is scheduled or in progress} */
     public boolean isReporting() {
         return report.isWanted() || report.state() != ReportState.IDLE;
     }
 
-    /**
-     * The ledger.
-     *
-     * @return that of the constructor.
-     */
+    /** {@return the ledger passed to the constructor} */
     public ExtentLedger ledger() {
         return ledger;
     }
 
-    /**
-     * Requests that have not ended, deferred ones included.
-     *
-     * @return count.
-     */
+    /** {@return the number of requests that have not ended, including those with a deferred reply} */
     public int requestsInFlight() {
         return requests.requests();
     }
 
     /**
-     * Changes of reported segments that the server may not know yet: entries that wait to be sent, and messages that wait for
-     * their reply. 0 where a report is to settle them, see {@link #isReporting}.
+     * Returns the number of queued changes to reported segments, plus the number of unanswered delta messages. Changes
+     * that are left to the next full report are not counted; see {@link #isReporting}.
      *
-     * @return count.
+     * @return the number of pending deltas.
      */
     public int pendingDeltas() {
         return deltas.pending();
     }
 
-    /**
-     * Replies that the application deferred and has not settled.
-     *
-     * @return count.
-     */
+    /** {@return the number of replies that the application has deferred and not settled yet} */
     public int deferredReplies() {
         return requests.held();
     }
 
-    /**
-     * Replies that came after their request had ended with an unknown outcome, and were dropped.
-     *
-     * @return count since the start.
-     */
+    /** {@return the total number of replies that were dropped because their request had already ended} */
     public long unmatchedReplies() {
         return replies.unmatched();
     }
 
-    /**
-     * Size of an extent.
-     *
-     * @return bytes; 0 before the server told.
-     */
+    /** {@return the cluster's extent size in bytes, or 0 before the first registration} */
     public long extentBytes() {
         return connector.extentBytes();
     }
 
-    /**
-     * Grain of thin consumption.
-     *
-     * @return bytes; 0 before the server told.
-     */
+    /** {@return the unit in which thin segments consume space, in bytes, or 0 before the first registration} */
     public long thinBlockBytes() {
         return connector.thinBlockBytes();
     }

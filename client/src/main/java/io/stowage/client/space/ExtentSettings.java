@@ -2,7 +2,10 @@ package io.stowage.client.space;
 
 import java.util.concurrent.TimeUnit;
 
-/** Times and sizes of an {@link ExtentProtocol}; fluent, read once when the protocol is made. */
+/**
+ * The intervals, timeouts and size limits of an {@link ExtentProtocol}, with fluent setters. Set them before creating
+ * the protocol, and do not change them afterwards.
+ */
 public final class ExtentSettings {
     /** Default of {@link #requestTimeoutNs}: 5 s. */
     public static final long REQUEST_TIMEOUT_DEFAULT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -46,234 +49,194 @@ public final class ExtentSettings {
     private int maxDeltasInFlight = MAX_DELTAS_IN_FLIGHT_DEFAULT;
     private long capabilities;
 
-    /** All defaults. */
+    /** Creates settings with default values. */
     public ExtentSettings() {}
 
     /**
-     * After this long without a reply the outcome of a request counts as unknown.
+     * Sets the time after which an unanswered request ends with an unknown outcome.
      *
-     * @param timeoutNs nanoseconds.
-     * @return this.
+     * @param timeoutNs the timeout in nanoseconds.
+     * @return these settings.
      */
     public ExtentSettings requestTimeoutNs(final long timeoutNs) {
         requestTimeoutNs = timeoutNs;
         return this;
     }
 
-    /**
-     * After this long without a reply the outcome of a request counts as unknown.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the time after which an unanswered request ends with an unknown outcome, in nanoseconds} */
     public long requestTimeoutNs() {
         return requestTimeoutNs;
     }
 
     /**
-     * Time from one report to the next, if anything happened since; 0: only on demand.
+     * Sets the interval between space reports. A periodic report is skipped if nothing has changed.
      *
-     * @param intervalNs nanoseconds.
-     * @return this.
+     * @param intervalNs the interval in nanoseconds; 0 to report only on demand.
+     * @return these settings.
      */
     public ExtentSettings reportIntervalNs(final long intervalNs) {
         reportIntervalNs = intervalNs;
         return this;
     }
 
-    /**
-     * Time from one report to the next, if anything happened since; 0: only on demand.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the interval between space reports in nanoseconds, or 0 if they are sent only on demand} */
     public long reportIntervalNs() {
         return reportIntervalNs;
     }
 
     /**
-     * Time from one heartbeat to the next; 0: none. While slots are held, there are three in {@code EM_SESSION_TIMEOUT_MS} at least.
+     * Sets the interval between heartbeats. Regardless of this setting, at least three are sent per
+     * {@code EM_SESSION_TIMEOUT_MS} while slots are held.
      *
-     * @param intervalNs nanoseconds.
-     * @return this.
+     * @param intervalNs the interval in nanoseconds; 0 to disable periodic heartbeats.
+     * @return these settings.
      */
     public ExtentSettings heartbeatIntervalNs(final long intervalNs) {
         heartbeatIntervalNs = intervalNs;
         return this;
     }
 
-    /**
-     * Time from one heartbeat to the next; 0: none.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the interval between heartbeats in nanoseconds, or 0 if periodic heartbeats are disabled} */
     public long heartbeatIntervalNs() {
         return heartbeatIntervalNs;
     }
 
     /**
-     * Pause before a refused connect or report is tried again; doubles up to {@link #maxRetryDelayNs}.
+     * Sets the initial delay before a refused registration or report is retried. It doubles after each failure, up to
+     * {@link #maxRetryDelayNs}.
      *
-     * @param delayNs nanoseconds.
-     * @return this.
+     * @param delayNs the delay in nanoseconds.
+     * @return these settings.
      */
     public ExtentSettings retryDelayNs(final long delayNs) {
         retryDelayNs = delayNs;
         return this;
     }
 
-    /**
-     * Pause before a refused connect or report is tried again; doubles up to {@link #maxRetryDelayNs}.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the initial delay before a refused registration or report is retried, in nanoseconds} */
     public long retryDelayNs() {
         return retryDelayNs;
     }
 
     /**
-     * Longest pause between tries.
+     * Sets the maximum delay between retries.
      *
-     * @param delayNs nanoseconds.
-     * @return this.
+     * @param delayNs the delay in nanoseconds.
+     * @return these settings.
      */
     public ExtentSettings maxRetryDelayNs(final long delayNs) {
         maxRetryDelayNs = delayNs;
         return this;
     }
 
-    /**
-     * Longest pause between tries.
-     *
-     * @return nanoseconds.
-     */
+    /** {@return the maximum delay between retries, in nanoseconds} */
     public long maxRetryDelayNs() {
         return maxRetryDelayNs;
     }
 
     /**
-     * Requests that may wait for their replies, deferred ones included.
+     * Sets the maximum number of outstanding requests, including those with a deferred reply.
      *
-     * @param count limit.
-     * @return this.
+     * @param count the limit, from 1 to 1,048,576.
+     * @return these settings.
      */
     public ExtentSettings maxRequestsInFlight(final int count) {
         maxRequestsInFlight = count;
         return this;
     }
 
-    /**
-     * Requests that may wait for their replies, deferred ones included.
-     *
-     * @return limit.
-     */
+    /** {@return the maximum number of outstanding requests, including those with a deferred reply} */
     public int maxRequestsInFlight() {
         return maxRequestsInFlight;
     }
 
     /**
-     * Items of one request.
+     * Sets the maximum number of items in one request.
      *
-     * @param count limit.
-     * @return this.
+     * @param count the limit, from 1 to 16,384; the server also has a limit of its own.
+     * @return these settings.
      */
     public ExtentSettings maxItemsPerRequest(final int count) {
         maxItemsPerRequest = count;
         return this;
     }
 
-    /**
-     * Items of one request.
-     *
-     * @return limit.
-     */
+    /** {@return the maximum number of items in one request} */
     public int maxItemsPerRequest() {
         return maxItemsPerRequest;
     }
 
     /**
-     * Rows of one fragment of a report; fewer where the channel takes fewer.
+     * Sets the maximum number of rows in one report fragment or delta message. The channel's maximum frame length may
+     * impose a lower limit.
      *
-     * @param count limit.
-     * @return this.
+     * @param count the limit, from 1 to 16,384.
+     * @return these settings.
      */
     public ExtentSettings maxRowsPerMessage(final int count) {
         maxRowsPerMessage = count;
         return this;
     }
 
-    /**
-     * Rows of one fragment of a report; fewer where the channel takes fewer.
-     *
-     * @return limit.
-     */
+    /** {@return the maximum number of rows in one report fragment or delta message} */
     public int maxRowsPerMessage() {
         return maxRowsPerMessage;
     }
 
     /**
-     * Changes of reported segments that may wait to be sent; beyond it a full report is sent in their place.
+     * Sets how many changes to reported segments may be queued as deltas. If the queue overflows, a full report is sent
+     * instead.
      *
-     * @param count limit.
-     * @return this.
+     * @param count the limit, from 1 to 1,048,576.
+     * @return these settings.
      */
     public ExtentSettings maxQueuedDeltas(final int count) {
         maxQueuedDeltas = count;
         return this;
     }
 
-    /**
-     * Changes of reported segments that may wait to be sent; beyond it a full report is sent in their place.
-     *
-     * @return limit.
-     */
+    /** {@return how many changes may be queued as deltas before a full report is sent instead} */
     public int maxQueuedDeltas() {
         return maxQueuedDeltas;
     }
 
     /**
-     * Delta messages that may wait for their replies, beside the requests.
+     * Sets the maximum number of unanswered delta messages. They do not count towards {@link #maxRequestsInFlight}.
      *
-     * @param count limit.
-     * @return this.
+     * @param count the limit, from 1 to 65,536.
+     * @return these settings.
      */
     public ExtentSettings maxDeltasInFlight(final int count) {
         maxDeltasInFlight = count;
         return this;
     }
 
-    /**
-     * Delta messages that may wait for their replies, beside the requests.
-     *
-     * @return limit.
-     */
+    /** {@return the maximum number of unanswered delta messages} */
     public int maxDeltasInFlight() {
         return maxDeltasInFlight;
     }
 
     /**
-     * What the software can do.
+     * Sets the features that this extent manager's software supports.
      *
-     * @param bits one a capability.
-     * @return this.
+     * @param bits a bit mask with one bit for each capability.
+     * @return these settings.
      */
     public ExtentSettings capabilities(final long bits) {
         capabilities = bits;
         return this;
     }
 
-    /**
-     * What the software can do.
-     *
-     * @return bits, one a capability.
-     */
+    /** {@return the bit mask of features that this extent manager's software supports} */
     public long capabilities() {
         return capabilities;
     }
 
     /**
-     * Checks that the figures make sense.
+     * Checks that all values are within their ranges.
      *
-     * @return this.
-     * @throws IllegalArgumentException naming the first that does not.
+     * @return these settings.
+     * @throws IllegalArgumentException for the first value that is out of range.
      */
     public ExtentSettings validate() {
         require(requestTimeoutNs > 0, "requestTimeoutNs", requestTimeoutNs);

@@ -11,9 +11,12 @@ import static io.stowage.client.space.FleetView.ZONE;
 import java.util.function.IntToDoubleFunction;
 import org.agrona.collections.Hashing;
 
-/** Judges one extent at a time: what it survives, and whether a move would spread it better or make it local. Its copies are its segments that are current and reachable. */
+/**
+ * Evaluates one extent at a time: how many failures it survives, and whether a move would improve its spread or
+ * locality. In this class, a <em>copy</em> is a segment that is current and reachable.
+ */
 final class ExtentSpread {
-    /** Losses beyond this are not told apart. */
+    /** The cap on the number of survivable failures that is counted. */
     static final int MOST_LOSSES = 3;
 
     static final int NO_MOVE = -1;
@@ -22,13 +25,15 @@ final class ExtentSpread {
 
     private final FleetView view;
 
-    /** The ordinals of the chunks with its copies. */
+    /** The chunk ordinal of each copy of the loaded extent. */
     private final int[] copies = new int[MAX_WIDTH];
 
-    /** By level and copy: the first copy in the same domain, which stands for that domain. */
+    /**
+     * For each level and copy, the index of the first copy in the same failure domain, which represents that domain.
+     */
     private final int[][] firsts = new int[LEVELS][MAX_WIDTH];
 
-    /** By level and first copy of a domain: the copies in it. */
+    /** For each level, the number of copies in a failure domain, indexed by the domain's first copy. */
     private final int[][] sizes = new int[LEVELS][MAX_WIDTH];
 
     private long id;
@@ -41,13 +46,13 @@ final class ExtentSpread {
     /** A bit for each level at which two copies share a domain. */
     private int sharedLevels;
 
-    /** The ids of the attached node and the preferred zone; 0: none. */
+    /** The ids of the attached node and the preferred zone; 0 if there is none. */
     private int node;
 
     private int zone;
     private boolean isLocal;
 
-    /** Copies in the preferred zone beyond its share; negative if it lacks some. */
+    /** The number of copies in the preferred zone beyond its required share; negative if it has too few. */
     private int zoneSurplus;
 
     ExtentSpread(final FleetView view) {
@@ -91,7 +96,10 @@ final class ExtentSpread {
         }
     }
 
-    /** Makes each copy a domain of its own. That holds at most levels of most extents, so only the other levels are grouped. */
+    /**
+     * Resets a level so that each copy is in its own failure domain. That is true at most levels of most extents, so
+     * only the other levels need grouping.
+     */
     private void separate(final int level, final int copyCount) {
         for (int i = 0; i < copyCount; i++) {
             firsts[level][i] = i;
@@ -116,7 +124,7 @@ final class ExtentSpread {
         return id;
     }
 
-    /** 0 if none of its chunks was listed. */
+    /** Returns the extent's pool id, or 0 if none of its chunks was listed. */
     int pool() {
         return pool;
     }
@@ -129,7 +137,7 @@ final class ExtentSpread {
         return node != 0;
     }
 
-    /** Whether a copy is on the attached node. */
+    /** Returns whether the extent has a current, reachable replica on its attached node. */
     boolean isLocal() {
         return isLocal;
     }
@@ -150,7 +158,10 @@ final class ExtentSpread {
         return count < width;
     }
 
-    /** How many domains of a level it survives, if those with most of its copies fail at once; at most {@link #MOST_LOSSES}. */
+    /**
+     * Returns how many simultaneous domain failures at a level the extent survives in the worst case, capped at
+     * {@link #MOST_LOSSES}.
+     */
     int survives(final int level) {
         final int spare = count - needed;
         if ((sharedLevels & (1 << level)) == 0) {
@@ -171,7 +182,7 @@ final class ExtentSpread {
         return largest + second > spare ? 1 : largest + second + third > spare ? 2 : MOST_LOSSES;
     }
 
-    /** A bit for each stop check whose set has one of its copies. */
+    /** Returns the bit mask of the stop checks whose nodes hold one of the extent's copies. */
     int stopping() {
         int checks = 0;
         for (int i = 0; i < count; i++) {
@@ -180,7 +191,10 @@ final class ExtentSpread {
         return checks;
     }
 
-    /** Copies beyond the needed ones that stay in service if the set of a check stops; negative if it becomes unreadable. */
+    /**
+     * Returns the number of redundant copies that stay in service if a stop check's nodes stop; negative if the extent
+     * would become unreadable.
+     */
     int spareAfterStop(final int check, final boolean onlyVerified) {
         int left = 0;
         for (int i = 0; i < count; i++) {
@@ -192,15 +206,18 @@ final class ExtentSpread {
     }
 
     /**
-     * The ordinal of the chunk whose segment should move, or {@link #NO_MOVE}. Of those that could meet fewer siblings elsewhere, it is the most crowded one,
-     * from the zone down: its move then helps at most levels. The preferred zone's share comes first, and the local replica moves last.
+     * Returns the ordinal of the chunk whose segment should move to improve spread, or {@link #NO_MOVE}.
+     *
+     * <p>Filling the preferred zone's share comes first. Otherwise, among the segments that could share a domain with
+     * fewer siblings, it picks the one in the most crowded domain, comparing from the zone down, because that move
+     * helps at the most levels. The local replica is chosen last.
      */
     int bestMove() {
         if ((sharedLevels == 0 && zoneSurplus >= 0) || !isAtRest()) {
             return NO_MOVE;
         }
         int best = NO_MOVE;
-        // Each extent begins at another copy, so that equally crowded chunks give alike.
+        // Start at a different copy for each extent, so that ties spread the moves evenly over the chunks.
         final int start = Math.floorMod(Hashing.hash(id), count);
         if (lacksZoneShare()) {
             for (int i = 0; i < count; i++) {
@@ -219,7 +236,10 @@ final class ExtentSpread {
         return best == NO_MOVE ? NO_MOVE : copies[best];
     }
 
-    /** Whether it is whole, and no rebuild or drain will change it. Other moves wait for that. */
+    /**
+     * Returns whether the extent has all its segments and no rebuild or drain is going to change it. Spread and
+     * locality moves wait until then.
+     */
     boolean isAtRest() {
         for (int i = 0; i < count; i++) {
             if (view.isLeaving(copies[i]) || view.pool(copies[i]) != pool) {
@@ -229,7 +249,7 @@ final class ExtentSpread {
         return !isDegraded();
     }
 
-    /** Whether the preferred zone lacks a copy, and has a node that could take one. */
+    /** Returns whether the preferred zone has too few copies, and has a node that could take another. */
     private boolean lacksZoneShare() {
         if (zoneSurplus >= 0) {
             return false;
@@ -242,9 +262,10 @@ final class ExtentSpread {
     }
 
     /**
-     * The ordinal of the fullest chunk whose replica could move to the attached node and keep the spread and the zone's share, or {@link #NO_MOVE}.
+     * Returns the ordinal of the fullest chunk whose replica could move to the attached node without reducing the
+     * spread or the preferred zone's share, or {@link #NO_MOVE}.
      *
-     * @param fill of a chunk, by its ordinal.
+     * @param fill returns a chunk's usage, by ordinal.
      */
     int localityMove(final IntToDoubleFunction fill) {
         final int destination = view.openChunk(pool, tier, node);
@@ -279,9 +300,10 @@ final class ExtentSpread {
     }
 
     /**
-     * The ordinal of a chunk whose segment could move, or {@link #NO_MOVE}. Segments differ in their destinations, so one may find space where another does not.
+     * Returns the ordinal of a chunk whose segment could move to improve spread, or {@link #NO_MOVE}. Segments have
+     * different possible destinations, so one may find space where another does not.
      *
-     * @param attempt 0 for the {@link #bestMove}; from 1 on, the others in turn.
+     * @param attempt 0 for the {@link #bestMove}; 1 and above for the alternatives in turn.
      */
     int move(final int attempt) {
         final int best = bestMove();
@@ -305,7 +327,10 @@ final class ExtentSpread {
         return NO_MOVE;
     }
 
-    /** The first copy with the same destinations: on the same node, or in the same rack if each is alone in its brick. */
+    /**
+     * Returns the first copy that has the same possible destinations as the given one: a copy on the same node, or in
+     * the same rack if each is alone in its brick.
+     */
     private int firstAlike(final int copy) {
         for (int other = 0; other < copy && size(copy, BRICK) == 1; other++) {
             if (size(other, BRICK) == 1 && firsts[RACK][other] == firsts[RACK][copy]) {
@@ -330,7 +355,10 @@ final class ExtentSpread {
         return copy == (level == POOL ? 0 : firsts[level][copy]);
     }
 
-    /** Whether the domain of a copy has a part, one level down, that takes segments and has no copy. */
+    /**
+     * Returns whether the {@code anchor} copy's domain at a level has a direct subdomain that accepts segments and
+     * holds no copy.
+     */
     private boolean hasEmptyPart(final int anchor, final int level) {
         int empty = view.openParts(copies[anchor], tier, level);
         for (int i = anchor; i < count; i++) {
@@ -351,7 +379,10 @@ final class ExtentSpread {
         return best;
     }
 
-    /** Whether a copy meets fewer siblings at one level, and more at none, in an empty part of another copy's domain. */
+    /**
+     * Returns whether moving a copy into an empty subdomain of the {@code anchor} copy's domain improves spread: it
+     * would share a domain with fewer siblings at some level, and with more at none.
+     */
     private boolean gains(final int copy, final int anchor, final int level) {
         if (!mayLeaveZone(copy) && (level == POOL || !isInZone(anchor))) {
             return false;
@@ -368,7 +399,10 @@ final class ExtentSpread {
         return isBetter;
     }
 
-    /** The more crowded one, but the local replica last. */
+    /**
+     * Returns whether {@code copy} should move in preference to {@code other}. The one in the more crowded domain is
+     * preferred, but the local replica comes last.
+     */
     private boolean goesFirst(final int copy, final int other) {
         if (isOnNode(copy) != isOnNode(other)) {
             return isOnNode(other);

@@ -1,34 +1,33 @@
 package io.stowage.client.space;
 
 /**
- * Where an extent manager's client stands.
+ * The state of an extent manager's client.
  *
  * <pre>
- *  DISCONNECTED --session--&gt; CONNECT --&gt; AWAIT_CONNECT --first time--&gt; QUERY_VERSIONS --&gt; AWAIT_VERSIONS --&gt; READY
- *                                              |                                                      ^
- *                                              +--ledger started before-------------------------------+
- *  READY --UNKNOWN_EM--&gt; CONNECT       any --session lost--&gt; DISCONNECTED       any --refused for good--&gt; STOPPED
+ *  DISCONNECTED --session--&gt; CONNECT --&gt; AWAIT_CONNECT --ledger already started--&gt; READY
+ *  AWAIT_CONNECT --first time--&gt; QUERY_VERSIONS --&gt; AWAIT_VERSIONS --&gt; READY
+ *  READY --UNKNOWN_EM--&gt; CONNECT     any --session lost--&gt; DISCONNECTED     any --permanent refusal--&gt; STOPPED
  * </pre>
  */
 public enum ExtentState {
-    /** No session. */
+    /** No session is open. */
     DISCONNECTED,
 
-    /** {@code ConnectEm} is to be sent. */
+    /** The client is about to send {@code ConnectEm}. */
     CONNECT,
 
-    /** {@code ConnectEm} was sent. */
+    /** Waiting for the reply to {@code ConnectEm}. */
     AWAIT_CONNECT,
 
-    /** The query for reservations that an earlier incarnation left is to be sent. */
+    /** The client is about to query the reservations left by an earlier incarnation. */
     QUERY_VERSIONS,
 
-    /** That query was sent. */
+    /** Waiting for the list of reservations left by an earlier incarnation. */
     AWAIT_VERSIONS,
 
-    /** Requests and reports flow. */
+    /** The extent manager is registered, and can send requests and reports. */
     READY,
 
-    /** Refused for good: nothing is sent any more. */
+    /** The server has refused the extent manager permanently, and the client has stopped sending. */
     STOPPED
 }

@@ -9,7 +9,11 @@ import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.collections.Long2LongHashMap;
 
-/** All chunks at one moment, in arrays by the ordinals of an {@link ExtentIndex}: what one count of the extents rests on. Immutable. */
+/**
+ * An immutable snapshot of the failure domains and states of all chunks, against which the extents' spread is
+ * evaluated. It uses arrays indexed by the chunk ordinals of an {@link ExtentIndex}. A domain is <em>open</em> if it
+ * has a chunk that accepts segments.
+ */
 final class FleetView {
     // Levels of failure domains.
     static final int CHUNK = 0;
@@ -43,7 +47,7 @@ final class FleetView {
     /** By tier, then by pool and node: the ordinal of a chunk there that takes segments. */
     private final Long2LongHashMap[] openChunks = {new Long2LongHashMap(NO_CHUNK), new Long2LongHashMap(NO_CHUNK)};
 
-    /** By tier, then by pool and zone: how many nodes have such a chunk. */
+    /** By tier, then by pool and zone: the number of nodes with a chunk that accepts segments. */
     private final Long2LongCounterMap[] openNodes = {new Long2LongCounterMap(0), new Long2LongCounterMap(0)};
 
     FleetView(
@@ -85,7 +89,7 @@ final class FleetView {
                     && openChunks[tier].put(key(chunk, NODE), index.ordinal(chunk.id())) == NO_CHUNK) {
                 openNodes[tier].incrementAndGet(key(chunk, ZONE));
             }
-            // The first open part of a domain makes that an open part of the next one.
+            // A domain's first open subdomain makes it open, so it then counts towards its parent.
             boolean isNew = chunk.takesSegments(tier);
             for (int level = CHUNK; level <= POOL && isNew; level++) {
                 isNew = open[level].incrementAndGet(key(chunk, level)) == 1;
@@ -107,22 +111,25 @@ final class FleetView {
         return safetyVersion;
     }
 
-    /** What marks an extent whose move was refused in this topology; never 0. */
+    /**
+     * Returns the non-zero mark for extents whose move was refused. It depends on the topology version, so a topology
+     * change invalidates earlier marks.
+     */
     char refusalMark() {
         return refusalMark;
     }
 
-    /** A bit for each stop check that has a chunk in its set. */
+    /** Returns the bit mask of the stop checks that include at least one chunk. */
     int checks() {
         return checks;
     }
 
-    /** False also for a chunk that was not listed. */
+    /** Returns whether a chunk is reachable; false if it was not listed. */
     boolean isReachable(final int ordinal) {
         return ordinal < flags.length && (flags[ordinal] & REACHABLE) != 0;
     }
 
-    /** Id of a chunk's pool; 0 if it was not listed. */
+    /** Returns a chunk's pool id, or 0 if it was not listed. */
     int pool(final int ordinal) {
         return ordinal < flags.length ? domain(ordinal, POOL) : 0;
     }
@@ -147,7 +154,7 @@ final class FleetView {
         return domains[ordinal * STRIDE + level];
     }
 
-    /** A bit for each level at which two chunks are in the same domain. */
+    /** Returns the bit mask of the levels at which two chunks are in the same failure domain. */
     int sharedLevels(final int ordinal, final int other) {
         int levels = 0;
         for (int level = CHUNK; level < LEVELS; level++) {
@@ -156,17 +163,20 @@ final class FleetView {
         return levels;
     }
 
-    /** The ordinal of a chunk of a node that takes segments, or {@link #NO_CHUNK}. */
+    /** Returns the ordinal of a chunk on the node that accepts segments in this pool and tier, or {@link #NO_CHUNK}. */
     int openChunk(final int pool, final int tier, final int node) {
         return (int) openChunks[tier].get(Hashing.compoundKey(pool, node));
     }
 
-    /** How many nodes of a zone take segments. */
+    /** Returns the number of nodes in a zone that accept segments in this pool and tier. */
     int openNodes(final int pool, final int tier, final int zone) {
         return (int) openNodes[tier].get(Hashing.compoundKey(pool, zone));
     }
 
-    /** How many parts of a chunk's domain, one level down, have a chunk of its pool that takes segments. For the chunk itself: 1 if it takes them. */
+    /**
+     * Returns how many direct subdomains of a chunk's domain at a level accept segments in its pool and this tier. At
+     * the chunk level, returns 1 if the chunk itself accepts them.
+     */
     int openParts(final int ordinal, final int tier, final int level) {
         return openParts[(ordinal * TIERS + tier) * STRIDE + level];
     }

@@ -9,8 +9,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Encodes {@code FreeForAllocation} and {@code FreeForReposition}; reusable, allocates only when a request is longer than any
- * before. Not thread-safe.
+ * Encodes the commands that release reservations, {@code FreeForAllocation} and {@code FreeForReposition}. Reusable;
+ * allocates only to grow its buffer. Not thread-safe.
  */
 public final class FreeRequest {
     private static final int OVERHEAD = MessageHeaderEncoder.ENCODED_LENGTH
@@ -21,10 +21,10 @@ public final class FreeRequest {
     private final FreeWriter writer = new FreeWriter();
     private int[] ids = new int[64];
 
-    /** An encoder. */
+    /** Creates an encoder. */
     public FreeRequest() {}
 
-    /** Most segments that one frame of a length can give back. */
+    /** Returns the maximum number of segments that one frame of the given length can release. */
     static int maxChunks(final int maxFrameLength) {
         return Math.clamp(
                 (maxFrameLength - OVERHEAD) / FreeForAllocationEncoder.ChunksEncoder.sbeBlockLength(),
@@ -32,7 +32,7 @@ public final class FreeRequest {
                 Protocol.MAX_GROUP_ENTRIES);
     }
 
-    /** A scratch array of at least a length. */
+    /** Returns a reused scratch array with space for at least {@code count} chunk ids. */
     int[] idsFor(final int count) {
         if (count > ids.length) {
             ids = new int[count * 2];
@@ -55,17 +55,17 @@ public final class FreeRequest {
     }
 
     /**
-     * Encodes on behalf of an extent manager, as an operator may.
+     * Encodes a {@code FreeForAllocation} on behalf of an extent manager, as an operator may.
      *
-     * @param identity      of the sender.
-     * @param correlationId of the command.
-     * @param em            extent manager id.
-     * @param incarnation   of the extent manager.
-     * @param version       space version that reserved the segments.
-     * @param spaceClass    number of {@link SpaceClass}.
-     * @param segmentBytes  nominal bytes of each segment.
-     * @param chunks        ids, one a segment.
-     * @return length of the frame, bytes.
+     * @param identity the sender's identity.
+     * @param correlationId the id of the command.
+     * @param em the extent manager's id.
+     * @param incarnation the extent manager's incarnation.
+     * @param version the space version under which the segments were reserved.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segmentBytes the nominal size of each segment.
+     * @param chunks the chunk id of each segment.
+     * @return the length of the frame in bytes.
      */
     public int encodeFor(
             final CommandIdentity identity,
@@ -87,11 +87,7 @@ public final class FreeRequest {
         return MessageHeaderEncoder.ENCODED_LENGTH + writer.encodedLength();
     }
 
-    /**
-     * The frame, from offset 0.
-     *
-     * @return its buffer.
-     */
+    /** {@return the buffer that holds the last encoded frame, at offset 0} */
     public DirectBuffer buffer() {
         return buffer;
     }

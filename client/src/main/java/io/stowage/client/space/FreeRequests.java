@@ -3,7 +3,7 @@ package io.stowage.client.space;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.OfferCode;
 
-/** Gives back what was reserved and not written to: locations of new segments, or destinations of repositions (rx). */
+/** Sends the requests that release reserved but unwritten space, for new segments or for copy destinations (rx). */
 final class FreeRequests {
     private final ExtentLedger ledger;
     private final CommandIdentity identity;
@@ -22,12 +22,15 @@ final class FreeRequests {
         this.report = report;
     }
 
-    /** A scratch array of at least a length, for chunk ids. */
+    /** Returns a reused scratch array with space for at least {@code count} chunk ids. */
     int[] idsFor(final int count) {
         return encoder.idsFor(count);
     }
 
-    /** Takes what the tables hold out of the ledger and gives it back; the ledger stays as it was when nothing was sent. */
+    /**
+     * Removes accepted segments from the ledger and sends their release. Returns the correlation id, or a negative
+     * {@link OfferCode}, in which case the ledger is unchanged.
+     */
     long free(
             final boolean rx,
             final long version,
@@ -50,7 +53,10 @@ final class FreeRequests {
         return code;
     }
 
-    /** Gives back what the ledger never took, as far as the session takes it; the next report gives back the rest. */
+    /**
+     * Releases granted space that never entered the ledger. If the release cannot be sent, schedules a report, which
+     * frees the rest.
+     */
     void giveBack(
             final boolean rx,
             final long version,

@@ -3,21 +3,27 @@ package io.stowage.client.space;
 import io.stowage.codecs.Reason;
 import java.util.concurrent.TimeUnit;
 
-/** What the moves of a {@link GoalPicker} achieve. */
+/** The purpose of the moves that a {@link GoalPicker} chooses. */
 enum Goal {
-    /** Fewer segments of an extent in one failure domain, or more in its preferred zone. */
+    /** Reduces the number of an extent's segments in one failure domain, or adds one to its preferred zone. */
     SPREAD(Reason.SPREAD_REPAIR_SUSPENDED, TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(60)),
 
-    /** A replica on the attached node. A full pool suspends these moves for as long as it stays full. */
+    /**
+     * Puts a replica on the node where the volume is attached. The server suspends these moves for as long as the pool
+     * is too full.
+     */
     LOCALITY(Reason.LOCALITY_SUSPENDED, TimeUnit.SECONDS.toNanos(16), TimeUnit.SECONDS.toNanos(53));
 
-    /** The refusal that concerns the whole pool rather than the extent. */
+    /** The refusal reason that suspends these moves for a whole pool, rather than for one extent. */
     final Reason suspension;
 
-    /** The longest time between two requests that ask whether it still holds. */
+    /** The maximum time between the requests that test whether a suspension has ended. */
     final long longestSuspensionNs;
 
-    /** The longest time between two tries of a refused move. The goals differ in it: in step, the first would always be holding an extent that both retry. */
+    /**
+     * The maximum time between retries of a refused move. It differs between the goals: if they retried in lockstep,
+     * the first would always claim an extent that both want to move.
+     */
     final long longestRetryNs;
 
     Goal(final Reason suspension, final long longestSuspensionNs, final long longestRetryNs) {

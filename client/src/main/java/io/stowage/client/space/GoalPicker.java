@@ -13,14 +13,17 @@ import org.agrona.collections.LongArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Picks the moves for one {@link Goal}. It passes over the buckets of the index in which the census counts extents that want one, and keeps a bounded number of moves
- * in the queue. An extent whose move fails, or is refused for each of its segments, is marked, so that it holds up neither the others nor balance, and is tried again after a pause.
+ * Chooses the moves for one {@link Goal}, spread or locality. It scans the index buckets in which the census has found
+ * extents that need such a move, and keeps a bounded number of moves in the queue.
+ *
+ * <p>An extent whose move fails, or is refused for all its segments, is marked and retried after a delay, so that it
+ * blocks neither other extents nor balancing.
  */
 final class GoalPicker {
-    /** Moves that wait for their turn. */
+    /** The maximum number of moves that wait in the queue. */
     private static final int WAITING = 64;
 
-    /** After so many refusals in a row, the other marked extents wait for the next retry. */
+    /** The number of consecutive refusals after which the remaining marked extents wait for the next retry pass. */
     private static final int REFUSALS = 256;
 
     private static final int LOOKS_PER_POLL = 256;
@@ -28,10 +31,13 @@ final class GoalPicker {
     private static final long FIRST_SUSPENSION_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long FIRST_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Which of the segments of an extent is asked for; see {@link ExtentSpread#move}. */
+    /** An extent and the number of the alternative segment to try moving; see {@link ExtentSpread#move}. */
     private record Attempt(long extent, int number) {}
 
-    /** The server grants no such moves in a tier of a pool. After each pause, one move asks whether it does again. */
+    /**
+     * The backoff while the server refuses all moves for this goal in one tier of a pool. After each pause, a single
+     * move tests whether that has ended.
+     */
     private record Suspension(long untilNs, long pauseNs) {}
 
     private final class Move implements Pick {
@@ -111,16 +117,16 @@ final class GoalPicker {
     private final LongSupplier extentBytes;
     private final Long2ObjectHashMap<Move> picks = new Long2ObjectHashMap<>();
 
-    /** The extents of the bucket at hand that want a move. */
+    /** The extents in the current bucket that need a move. */
     private final LongArrayList candidates = new LongArrayList();
 
-    /** Extents of which one segment has found no destination, so that another has its turn. */
+    /** Extents for which one segment found no destination, so that another segment is tried next. */
     private final ArrayDeque<Attempt> nextAttempts = new ArrayDeque<>();
 
-    /** Segments moved since the present repair began, by pool and tier. */
+    /** The number of segments moved since the current repair began, by pool and tier. */
     private final Long2LongCounterMap moved = new Long2LongCounterMap(0);
 
-    /** By pool and tier. */
+    /** The current suspensions, by pool and tier. */
     private final Long2ObjectHashMap<Suspension> suspensions = new Long2ObjectHashMap<>();
 
     private @Nullable SpreadCensus census;
@@ -182,7 +188,7 @@ final class GoalPicker {
             resumeAtNs = nowNs;
         }
         if (!newest.equals(census)) {
-            // The chunks have changed, so a refusal may not hold any more.
+            // The chunks have changed, so earlier refusals may no longer apply.
             census = newest;
             retryNs = FIRST_RETRY_NS;
             retryAtNs = nowNs;
@@ -242,10 +248,10 @@ final class GoalPicker {
         return Hashing.compoundKey(extent.pool(), extent.tier());
     }
 
-    /** Returns the work done. */
+    /** Adds the current bucket's extents that need a move to the candidates, and returns the cost of the scan. */
     private int collect(final SpreadCensus counts) {
         if (isRetrying && refusals >= REFUSALS) {
-            // The next pass begins here, so that each marked extent has its turn.
+            // End this pass. The next one resumes here, so that every marked extent is retried eventually.
             bucketsLeft = 0;
             return 0;
         }

@@ -3,7 +3,10 @@ package io.stowage.client.space;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 
-/** What becomes of the space that a reply grants: it enters the ledger under the version of its request, or is given back at once. */
+/**
+ * Applies the listener's decision to the space that a reply grants: adds it to the ledger under the request's version,
+ * or releases it immediately.
+ */
 final class GrantedSpace {
     private final ExtentLedger ledger;
     private final RequestTable requests;
@@ -21,7 +24,10 @@ final class GrantedSpace {
         this.running = running;
     }
 
-    /** Locations of new segments, for the request in a slot of the table. */
+    /**
+     * Accepts, prefetches or releases the segments of an allocation reply. {@code slot} is the request's index in the
+     * request table.
+     */
     void takeLocations(
             final ReserveAction action,
             final int slot,
@@ -57,7 +63,10 @@ final class GrantedSpace {
         }
     }
 
-    /** Destinations of repositions, which enter the ledger as rx. Deferred ones count as running too, for the server has given them their slots. */
+    /**
+     * Accepts the copy destinations of a reposition reply into the ledger, or releases them. Deferred ones also count
+     * as running, because the server has already assigned their slots.
+     */
     void takeDestinations(
             final ReserveAction action,
             final int slot,

@@ -13,8 +13,9 @@ import io.stowage.codecs.wire.Blank;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Beats at an interval, one beat at a time: tells whether extents need recover, and hears modes, versions, moves, and whether a report
- * is wanted. A beat without a reply is not repeated; the next one says the same.
+ * Sends an extent manager's periodic heartbeats, with at most one outstanding. A heartbeat reports recovery needs and
+ * slot usage; its reply carries modes, versions, quotas, balance moves and any request for a report. An unanswered
+ * heartbeat is not resent, because the next one carries the same information.
  */
 final class Heartbeat {
     private static final long NONE = 0;
@@ -75,7 +76,7 @@ final class Heartbeat {
         this.moves = moves;
     }
 
-    /** A change is told at once. */
+    /** Sets whether any extent is missing a segment. A change makes the next heartbeat due immediately. */
     void needsRecover(final boolean needed) {
         if (needsRecover != needed) {
             needsRecover = needed;
@@ -121,7 +122,7 @@ final class Heartbeat {
         topologyVersion = version;
     }
 
-    /** The next session starts with a beat. */
+    /** Discards the outstanding heartbeat, and makes one due as soon as the next session is ready. */
     void onDisconnected() {
         awaitedCorrelationId = NONE;
         timed = false;
@@ -183,7 +184,7 @@ final class Heartbeat {
         lastTold.modes(reply.migrate(), reply.drain(), reply.elevate() == BooleanType.TRUE);
         lastTold.performanceLoad(reply.performanceLoadPpm());
         lastTold.chunkCapabilities(reply.actingVersion(), reply.enabledChunkCapabilities());
-        // While one is under way, it may well be what is wanted; the next beat asks again.
+        // A report in progress may already satisfy the request; if not, the next reply repeats it.
         if (reply.reportWanted() == BooleanType.TRUE && report.state() == ReportState.IDLE) {
             report.want();
         }

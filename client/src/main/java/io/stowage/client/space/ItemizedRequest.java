@@ -5,9 +5,12 @@ import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
-/** A request of many items, to be sent as often as wanted: its frame, and the space class of each item. */
+/**
+ * The base class of reservation requests with several items. It holds the encoded frame, which can be sent repeatedly,
+ * and the space class of each item.
+ */
 abstract sealed class ItemizedRequest permits ReserveRequest, RepositionRequest {
-    /** Replicas of an extent whose resiliency was not told. */
+    /** The default number of replicas, for an item that specifies neither replicas nor an erasure code. */
     static final short REPLICAS = 3;
 
     final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(1024);
@@ -16,35 +19,27 @@ abstract sealed class ItemizedRequest permits ReserveRequest, RepositionRequest 
     private int itemCount;
     private boolean isFinished;
 
-    /**
-     * How many items were added.
-     *
-     * @return count.
-     */
+    /** {@return the number of items in the request} */
     public int itemCount() {
         return itemCount;
     }
 
     /**
-     * The space class of an item, which the reply does not repeat.
+     * Returns the space class of an item, which the reply does not include.
      *
-     * @param item index from 0.
-     * @return number of {@link SpaceClass}.
+     * @param item the zero-based index of the item.
+     * @return the {@link SpaceClass} number.
      */
     public int spaceClass(final int item) {
         return classes[item];
     }
 
-    /**
-     * The frame, from offset 0; valid once the request was finished.
-     *
-     * @return its buffer.
-     */
+    /** {@return the buffer that holds the frame at offset 0; valid once the request has been finished for sending} */
     public DirectBuffer buffer() {
         return buffer;
     }
 
-    /** Completes the frame for one try; returns its length, bytes. */
+    /** Completes the frame with the header and space version for one send, and returns its length in bytes. */
     abstract int finish(CommandIdentity identity, long correlationId, long version);
 
     final void startOver() {

@@ -4,7 +4,10 @@ import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.EmHeartbeatReplyDecoder;
 import io.stowage.codecs.MigrateStrategy;
 
-/** Tells the listener modes, load, capabilities and versions when they differ from what it was told last. */
+/**
+ * Notifies the listener of modes, tier usage, capabilities and topology versions, but only when they differ from the
+ * values last passed to it.
+ */
 final class LastTold {
     private static final long NO_LOAD = EmHeartbeatReplyDecoder.performanceLoadPpmNullValue();
 
@@ -37,7 +40,10 @@ final class LastTold {
         }
     }
 
-    /** Older servers do not send the field, and its null value is a valid set of capabilities. */
+    /**
+     * Notifies the listener if the chunk capabilities have changed. It checks the schema version, because older servers
+     * omit the field and its null value is a valid bit mask.
+     */
     void chunkCapabilities(final int schemaVersion, final long enabled) {
         if (schemaVersion >= EmHeartbeatReplyDecoder.enabledChunkCapabilitiesSinceVersion()
                 && enabled != chunkCapabilities) {

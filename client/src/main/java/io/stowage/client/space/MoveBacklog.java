@@ -1,6 +1,9 @@
 package io.stowage.client.space;
 
-/** The extents that want a move for one goal, counted by the buckets of the index, so that a picker skips the others. */
+/**
+ * Counts the extents that need a move for one goal, per bucket of the extent index, so that a picker can skip buckets
+ * without any.
+ */
 final class MoveBacklog {
     private final int[] waitingByBucket = new int[ExtentIndex.BUCKETS];
     private final int[] refusedByBucket = new int[ExtentIndex.BUCKETS];

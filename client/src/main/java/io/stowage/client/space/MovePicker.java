@@ -18,34 +18,42 @@ import org.agrona.collections.LongArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Picks the segments that balance moves, and puts them in the {@link RepositionQueue}. The server says how many bytes should leave which chunk, and chooses each
- * destination; {@link ExtentListener#onReposition} tells which move may begin, and {@link ExtentProtocol#endReposition(Reposition, boolean)} ends it.
+ * Chooses the segments to move for balancing, and adds them to the {@link RepositionQueue}. The server decides how many
+ * bytes should leave each chunk, and chooses the destinations. {@link ExtentListener#onReposition} is called when a
+ * move may start, and {@link ExtentProtocol#endReposition(Reposition, boolean)} ends it.
  *
  * <ul>
- *   <li>A few segments of each chunk wait at a time; the server's slots bound how many run.
- *   <li>One segment of an extent moves at a time, so that each is placed beside the one before.
- *   <li>A segment that is refused gives its turn to another. Each is tried once a plan, and each plan tries them in another order.
- *   <li>Replicas on their attached node are tried last.
- *   <li>A segment that was moved stays where it is while the run lasts.
+ *   <li>Only a few segments of each chunk are queued at a time; the server's slots limit how many moves run.
+ *   <li>Only one segment of an extent moves at a time, so that each placement takes the previous one into account.
+ *   <li>If a segment is refused, another is tried. Each is tried once per plan, in an order that differs between plans.
+ *   <li>Replicas on the node where their volume is attached are tried last.
+ *   <li>A segment is not moved twice in one balancing run.
  * </ul>
  *
- * <p>With {@link ExtentProtocol#reportSpread} it also repairs poor spread, before balance: it moves a segment wherever the topology offers a chunk on which that
- * would share a failure domain with fewer of its siblings. Such moves are {@link Reposition#isForSpread}, and begin and end like the others.
- * Next come the moves that bring a replica to the node to which its extent is {@link ExtentIndex#attach attached}; they are {@link Reposition#isForLocality}.
+ * <p>With {@link ExtentProtocol#reportSpread}, two other kinds of moves take priority over balancing, and start and end
+ * in the same way. {@link Reposition#isForSpread Spread moves} come first: they take a segment to a chunk where it
+ * shares a failure domain with fewer of its siblings. {@link Reposition#isForLocality Locality moves} follow: they
+ * bring a replica to the node to which its extent is {@link ExtentIndex#attach attached}.
  *
  * <p>Allocates only while there is something to move. Not thread-safe.
  */
 public final class MovePicker {
-    /** Moves off one chunk that wait for their turn. */
+    /** The maximum number of queued moves off one tier of a chunk. */
     private static final int WAITING = 4;
 
-    /** After so many refusals in a row, a chunk rests until the next plan. */
+    /** The number of consecutive refusals after which a chunk is skipped until the next plan. */
     private static final int REFUSALS = 32;
 
-    /** The same of copies that fail: each costs I/O, and keeps space until the next report. */
+    /**
+     * The number of consecutive failed copies after which a chunk is skipped until the next plan. Each failure costs
+     * I/O, and holds space until the next report.
+     */
     private static final int FAILURES = 4;
 
-    /** The server does not tell when a run ends: it counts as ended after so many plans in which nothing was picked or under way. */
+    /**
+     * The number of plans without any move after which a balancing run counts as ended. The server does not announce
+     * the end of a run.
+     */
     private static final int IDLE_PLANS = 10;
 
     private static final int LOOKS_PER_POLL = 256;
@@ -54,18 +62,24 @@ public final class MovePicker {
 
     private record Segment(long extent, int chunk) {}
 
-    /** What should leave a tier of a chunk in one plan. */
+    /** The bytes that one plan wants moved off one tier of a chunk, and the progress of choosing segments for them. */
     private static final class Quota {
         private final Place place;
         private long leftBytes;
 
-        /** Those before {@link #untried} have not had their turn. Null until they are needed. */
+        /**
+         * The current page of extent ids, of which the first {@link #untried} have not been tried yet. Null until
+         * needed.
+         */
         private long @Nullable [] extents;
 
-        /** The pages of the first round. Null until they are needed. */
+        /** The pages of the chunk's extents, for the first round. Null until needed. */
         private @Nullable Iterator<long[]> pages;
 
-        /** Local replicas that the first round has passed over; null in the second round. */
+        /**
+         * The extents skipped in the first round because their replica here is local; null in the second round, which
+         * tries them.
+         */
         private @Nullable LongArrayList local = new LongArrayList();
 
         private int untried = Integer.MAX_VALUE;
@@ -84,7 +98,7 @@ public final class MovePicker {
         }
     }
 
-    /** A move that waits or runs. */
+    /** A balance move that is queued or running. */
     private final class BalanceMove implements Pick {
         private final Quota quota;
         private final long extent;
@@ -116,7 +130,10 @@ public final class MovePicker {
             schedule(quota);
         }
 
-        /** The server has counted its bytes either way. */
+        /**
+         * Records the end of the move. Even after a failure its bytes are not returned to the quota, because the server
+         * has counted them.
+         */
         @Override
         public void onEnded(final boolean succeeded) {
             picks.remove(extent);
@@ -151,7 +168,7 @@ public final class MovePicker {
     private final ArrayDeque<Quota> due = new ArrayDeque<>();
     private final Long2ObjectHashMap<BalanceMove> picks = new Long2ObjectHashMap<>();
 
-    /** Where this run has put segments. */
+    /** The segments that the current balancing run has moved, at their new chunks. */
     private final Set<Segment> moved = new HashSet<>();
 
     private long plan;
@@ -159,7 +176,7 @@ public final class MovePicker {
     private boolean isReportDue;
     private @Nullable SpreadMonitor monitor;
 
-    /** By {@link Goal}; none without a monitor. */
+    /** The picker for each {@link Goal}, by ordinal; empty without a spread monitor. */
     private GoalPicker[] goals = {};
 
     MovePicker(
@@ -174,9 +191,10 @@ public final class MovePicker {
     }
 
     /**
-     * Takes back the move of an extent that was deleted or needs a repair; another segment is picked in its place. One that has been asked for may still be granted.
+     * Cancels the queued move of an extent, for example because it was deleted or needs repair. Another segment is
+     * chosen instead. A move that has already been requested from the server may still be granted.
      *
-     * @param extent id; nothing happens where no move of it waits.
+     * @param extent the extent id; ignored if the extent has no queued move.
      */
     public void withdraw(final long extent) {
         final BalanceMove pick = picks.get(extent);
@@ -208,7 +226,7 @@ public final class MovePicker {
         return monitor == null ? 0 : goals[Goal.SPREAD.ordinal()].moved(pool, tier);
     }
 
-    /** What is left of the plan before is void. */
+    /** Starts a new balance plan, and cancels the remaining quotas and queued moves of the previous one. */
     void onPlan(final long number) {
         plan = number;
         idlePlans = picks.isEmpty() ? Math.min(IDLE_PLANS, idlePlans + 1) : 0;
@@ -236,7 +254,10 @@ public final class MovePicker {
         return work + pickForBalance();
     }
 
-    /** Reads one page at most: that may be all extents of a chunk. */
+    /**
+     * Chooses a bounded number of balance moves. Reads at most one page of extents per call, because a page may cover a
+     * whole chunk.
+     */
     private int pickForBalance() {
         int looks = 0;
         boolean hasListed = false;
@@ -259,15 +280,18 @@ public final class MovePicker {
             looks++;
         }
         if (isReportDue && picks.isEmpty() && due.isEmpty()) {
-            // Until it is reported, a thin segment counts twice where it has arrived: as reserved and as measured. The
-            // next plan should not see that.
+            // Until it is reported, a moved thin segment counts twice at its destination: as reserved and as measured.
+            // Report now, so that this does not distort the next plan.
             isReportDue = false;
             report.want();
         }
         return looks;
     }
 
-    /** After the last extent of a page comes the next page, and then the second round. */
+    /**
+     * Advances to the next page once the current one is exhausted and, after the last page, to the skipped local
+     * replicas.
+     */
     private static void advance(final Quota quota) {
         if (quota.untried == 0 && quota.pages != null && quota.pages.hasNext()) {
             quota.extents = null;
@@ -279,7 +303,7 @@ public final class MovePicker {
         }
     }
 
-    /** One step of a Fisher-Yates shuffle. */
+    /** Removes and returns a pseudo-random untried extent, by one step of a Fisher-Yates shuffle. */
     private long draw(final Quota quota, final long[] extents) {
         final int seed = Hashing.hash(Hashing.compoundKey(Hashing.hash(plan) + quota.place.chunk, quota.untried));
         final int index = Math.floorMod(seed, quota.untried);

@@ -3,7 +3,10 @@ package io.stowage.client.space;
 import io.stowage.codecs.EmHeartbeatReplyDecoder;
 import org.jspecify.annotations.Nullable;
 
-/** Hands the moves of heartbeat replies to the listener and the picker, and tells both when a new plan makes them void. */
+/**
+ * Passes the balance moves requested in heartbeat replies to the listener and the picker, and notifies both when a new
+ * plan cancels them.
+ */
 final class MoveQuotas {
     private final ExtentListener listener;
     private @Nullable MovePicker picker;
@@ -52,7 +55,10 @@ final class MoveQuotas {
         return picker == null ? 0 : picker.poll(nowNs);
     }
 
-    /** Reads the end of a reply. An older server has neither plans nor moves. */
+    /**
+     * Reads the plan number and the moves, which are the last group of a heartbeat reply. An older server sends
+     * neither.
+     */
     void onReply(final EmHeartbeatReplyDecoder reply) {
         final long newest = takesMoves ? reply.plan() : 0;
         if (newest != plan) {

@@ -6,11 +6,15 @@ import java.util.function.Consumer;
 import org.agrona.collections.IntHashSet;
 
 /**
- * Segments for which asking again is of no use before one of their chunks changes: they have too few sources, or name what the server does not know. They have another turn
- * when such a change is told, or may have been missed.
+ * Holds repositions that are not worth retrying until one of their chunks changes state, because they have too few
+ * sources or refer to something unknown to the server. They are requeued when such a change is reported, or may have
+ * been missed.
  */
 final class ParkedRepositions {
-    /** An event may be dropped within a session too: every so many rounds, some are asked for without news. */
+    /**
+     * The number of rounds after which a few parked repositions are retried without any event, because events can be
+     * dropped even within a session.
+     */
     private static final int ROUNDS = 10;
 
     private static final int WITHOUT_NEWS = 16;
@@ -42,7 +46,10 @@ final class ParkedRepositions {
         mayHaveMissedNews = !parked.isEmpty();
     }
 
-    /** Once a round, and not at each event: a rack that comes back costs one pass over the segments. */
+    /**
+     * Requeues the parked repositions whose chunks may have changed. It runs once per round instead of once per event,
+     * so that a returning rack costs only one pass.
+     */
     void wake(final Consumer<Reposition> line) {
         if (mayHaveMissedNews || !changed.isEmpty()) {
             for (final var each = parked.iterator(); each.hasNext(); ) {

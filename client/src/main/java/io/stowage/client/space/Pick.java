@@ -1,14 +1,19 @@
 package io.stowage.client.space;
 
-/** A move that a picker has put in the {@link RepositionQueue}, which reports its fate. Exactly one of {@link #onEnded} and {@link #onDropped} comes last. */
+/**
+ * The callbacks by which the {@link RepositionQueue} reports the progress of a move to the picker that chose it. The
+ * last call is either {@link #onEnded} or {@link #onDropped}.
+ */
 interface Pick {
-    /** Whether it should not wait for a slot: it was withdrawn while its request was in flight. */
+    /**
+     * Returns whether the move was withdrawn while its request was in flight, so that it should not wait for a slot.
+     */
     boolean isWithdrawn();
 
     void onGranted();
 
     void onEnded(boolean succeeded);
 
-    /** It was refused or withdrawn, and never ran. */
+    /** Called if the move was refused or withdrawn, and never ran. */
     void onDropped();
 }

@@ -1,7 +1,7 @@
 package io.stowage.client.space;
 
 /**
- * What a group of prefetched placements was reserved for.
+ * The request parameters with which a group of prefetched placements was reserved.
  *
  * @param pool the pool id; 0 for the default pool.
  * @param spaceClass the number of a {@link SpaceClass}.

@@ -14,7 +14,7 @@ final class PoolModeListing {
     private final Queries queries;
     private final ExtentListener listener;
 
-    /** The server's; 0 until it is known in this session, and below feature level 4. */
+    /** The server's modes version; 0 until it is known in this session, and below feature level 4. */
     private long version;
 
     /** The version when the last listing began. A change during a listing causes another. */
@@ -30,7 +30,7 @@ final class PoolModeListing {
         this.listener = listener;
     }
 
-    /** An older server sends no version, which reads as a negative number. */
+    /** Records the server's modes version. An older server omits it, which decodes as a negative number. */
     void onVersion(final long newVersion) {
         version = Math.max(0, newVersion);
     }

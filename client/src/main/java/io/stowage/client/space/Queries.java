@@ -14,7 +14,10 @@ import io.stowage.codecs.wire.Protocol;
 import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** What an extent manager asks. A question changes nothing, so nobody follows it: whoever gets no answer asks again. */
+/**
+ * Encodes and sends an extent manager's queries. They change no state, so they are not tracked; a caller that gets no
+ * reply sends its query again.
+ */
 final class Queries {
     private final CommandIdentity identity;
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(256);

@@ -29,7 +29,10 @@ import io.stowage.codecs.SlotsFreedDecoder;
 import io.stowage.codecs.TopologyChangedDecoder;
 import org.agrona.DirectBuffer;
 
-/** Decodes what the server sends, hands it to whom it concerns, and draws from a result what goes beyond its request. */
+/**
+ * Decodes the server's frames and dispatches them to the parts of the extent protocol. It also handles results that
+ * affect more than their own request, such as fencing or a stale version.
+ */
 final class ReplyAdapter {
     private final CommandIdentity identity;
     private final ExtentListener listener;
@@ -90,12 +93,12 @@ final class ReplyAdapter {
         this.quotas = quotas;
     }
 
-    /** Replies that came after their request had ended, and were dropped. */
+    /** Returns the number of replies that were dropped because their request had already ended. */
     long unmatched() {
         return unmatched;
     }
 
-    /** Takes a frame; false to get the same frame again later. */
+    /** Handles a frame. Returns false if it must be delivered again later. */
     boolean onFrame(final DirectBuffer frame, final int offset, final int length, final long nowNs) {
         if (!reader.wrap(frame, offset, length)) {
             return true;
@@ -226,7 +229,10 @@ final class ReplyAdapter {
         }
     }
 
-    /** Of repositions, whose slots are taken with their space; or of what has a quota. */
+    /**
+     * Passes a {@code SlotsFreed} event to the reposition queue for rebuilds and moves, or to the quotas for sinks and
+     * elevates.
+     */
     private void onSlotsFreed() {
         final int chunk = (int) slotsFreed.chunk();
         switch (slotsFreed.kind()) {
@@ -254,7 +260,10 @@ final class ReplyAdapter {
         return awaited;
     }
 
-    /** The decoder of that kind holds the reply; false if the listener wants it again later. */
+    /**
+     * Handles a reservation reply, which the decoder for {@code kind} must already wrap. Returns false if the listener
+     * wants it delivered again later.
+     */
     private boolean onReservationReply(
             final RequestKind kind,
             final ReplyHeaderDecoder header,
@@ -301,7 +310,8 @@ final class ReplyAdapter {
         } else if (requests.awaits(correlationId, header.position())) {
             requests.onReply(correlationId, result, reason, expected, found);
         } else if (spread.awaits(correlationId)) {
-            // Before the space report, which takes every id between its first and its last fragment for its own.
+            // Check this before the space report, which claims every correlation id between its first and last
+            // fragment.
             spread.onReply(result);
         } else if (report.owns(correlationId)) {
             report.onReply(correlationId, result, reason, expected, found, header.position(), nowNs);
@@ -312,7 +322,7 @@ final class ReplyAdapter {
         onResult(result, reason, expected, found);
     }
 
-    /** What a result means beyond the request that it ends. */
+    /** Applies the side effects of a result code: schedules a report, registers again, or stops the client. */
     private void onResult(final ResultCode result, final Reason reason, final long expected, final long found) {
         switch (result) {
             case STALE_VERSION -> {
@@ -323,7 +333,8 @@ final class ReplyAdapter {
             }
             case LEDGER_MISMATCH -> report.want();
             case NOT_READY -> {
-                // Whose report is missing is not said; another one of ours helps only if none of ours is in force.
+                // The reply does not identify whose report is missing. Sending ours helps only if the server has no
+                // current one from us.
                 if (!report.isInForce()) {
                     report.want();
                 }

@@ -1,25 +1,25 @@
 package io.stowage.client.space;
 
 /**
- * Where a space report stands: {@code IDLE -> WAITING -> BEGIN -> ROWS -> END -> AWAIT_REPLY -> IDLE}, and back to
- * {@code IDLE} from everywhere when it fails or the session is lost.
+ * The progress of a space report: {@code IDLE -> WAITING -> BEGIN -> ROWS -> END -> AWAIT_REPLY -> IDLE}. Any state
+ * returns to {@code IDLE} if the report fails or the session is lost.
  */
 public enum ReportState {
-    /** No report under way. */
+    /** No report is in progress. */
     IDLE,
 
-    /** The version was raised; requests under lower versions have not all ended. */
+    /** The space version has been raised, and the report is waiting for all requests with lower versions to end. */
     WAITING,
 
-    /** The begin is to be sent. */
+    /** The client is about to send {@code ReportSpaceBegin}. */
     BEGIN,
 
-    /** Rows are to be sent. */
+    /** The client is sending the rows. */
     ROWS,
 
-    /** The end with count and checksum is to be sent. */
+    /** The client is about to send {@code ReportSpaceEnd}, with the row count and checksum. */
     END,
 
-    /** All was sent. */
+    /** The whole report has been sent, and the client is waiting for the reply. */
     AWAIT_REPLY
 }

@@ -10,7 +10,8 @@ import org.agrona.collections.IntHashSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A segment to be rebuilt or moved: what is known of it, and, once it may begin, where it is read and written. Waits its turn in a {@link RepositionQueue}.
+ * A request to rebuild or move one segment. It waits in a {@link RepositionQueue} until the server grants it, and then
+ * gives the chunks to read from and write to.
  *
  * <pre>{@code
  * queue.add(Reposition.recover(spaceClass, lostChunk).replicas(3).redundancyLeft(1).sources(17, 42).attach(extent));
@@ -19,15 +20,15 @@ import org.jspecify.annotations.Nullable;
 public final class Reposition {
     private static final int[] NO_CHUNKS = {};
 
-    /** Where a segment stands on its way. */
+    /** The lifecycle state of a reposition. */
     enum State {
         /** Not in a queue, or ended. */
         IDLE,
-        /** To be asked for in its turn. */
+        /** Queued, and not requested from the server yet. */
         WAITING,
-        /** Asked for, and not answered yet. */
+        /** Requested from the server, and not answered yet. */
         ASKED,
-        /** Refused: for want of a slot, or for another reason. */
+        /** Refused for lack of a slot or for another reason, and waiting for a retry. */
         REFUSED,
         /** Granted: it holds space and slots. */
         RUNNING
@@ -37,7 +38,7 @@ public final class Reposition {
     enum Wait {
         NOTHING,
         SLOT,
-        /** Or a source, or whatever else the refusal names. */
+        /** Free space, a source, or anything else except a slot. */
         SPACE
     }
 
@@ -67,9 +68,9 @@ public final class Reposition {
     @Nullable
     Pick pick;
 
-    /** The source under which {@link ActiveRebuilds} counts it; 0: it does not. */
+    /** The source chunk under which {@link ActiveRebuilds} counts this rebuild; 0 if it is not counted. */
     int countedAt;
-    /** By which the queue sorts: the lowest goes first. */
+    /** The queue's sort key; the lowest goes first. */
     long order;
 
     ResultCode refusal = ResultCode.OK;
@@ -87,47 +88,49 @@ public final class Reposition {
     }
 
     /**
-     * A segment that is missing.
+     * Creates a request to rebuild a missing segment.
      *
-     * @param spaceClass number of {@link SpaceClass}.
-     * @param chunk      that had it.
-     * @return one of 3 replicas of the extent size, unless told otherwise.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param chunk the id of the chunk that held the segment.
+     * @return a new request, by default for an extent of the standard size with 3 replicas.
      */
     public static Reposition recover(final int spaceClass, final int chunk) {
         return new Reposition(RepositionKind.RECOVER, spaceClass, chunk);
     }
 
     /**
-     * A segment that is stale, or gone from a disk that still works. It is made anew in its place, where that chunk may take it; else elsewhere.
+     * Creates a request to rebuild a segment that is stale, or missing from a disk that still works. It is rebuilt on
+     * the same chunk if that can accept it, and otherwise elsewhere.
      *
-     * @param spaceClass number of {@link SpaceClass}.
-     * @param chunk      that has or had it.
-     * @return one of 3 replicas of the extent size, unless told otherwise.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param chunk the id of the chunk that holds or held the segment.
+     * @return a new request, by default for an extent of the standard size with 3 replicas.
      */
     public static Reposition renew(final int spaceClass, final int chunk) {
-        // The chunk that is named as replaced would be the server's last choice.
+        // Pass the chunk as preferred, not as replaced: the replaced chunk is the server's last choice.
         final Reposition inPlace = new Reposition(RepositionKind.RECOVER, spaceClass, 0);
         inPlace.preferred = chunk;
         return inPlace;
     }
 
     /**
-     * A segment that is to stand elsewhere. Goes behind all that are missing.
+     * Creates a request to move a segment to another chunk. Moves have a lower priority than all rebuilds.
      *
-     * @param spaceClass number of {@link SpaceClass}.
-     * @param chunk      that has it.
-     * @return one of 3 replicas of the extent size, unless told otherwise.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param chunk the id of the chunk that holds the segment.
+     * @return a new request, by default for an extent of the standard size with 3 replicas.
      */
     public static Reposition move(final int spaceClass, final int chunk) {
         return new Reposition(RepositionKind.MIGRATE, spaceClass, chunk);
     }
 
     /**
-     * The move is one that {@link ExtentListener#onMoves} asked for. It goes behind all other moves, and only to a chunk that should gain. Refused for anything but a
-     * slot, it leaves the queue: {@link ExtentListener#onMoveRefused}.
+     * Marks this as a balance move requested by {@link ExtentListener#onMoves}. It has the lowest priority, and is
+     * granted only towards a chunk that is below its target. If it is refused for any reason except a lack of slots, it
+     * leaves the queue and {@link ExtentListener#onMoveRefused} is called.
      *
-     * @return this.
-     * @throws IllegalStateException if it is no {@link #move}, or is in a queue.
+     * @return this reposition.
+     * @throws IllegalStateException if this is not a {@link #move}, or is already queued.
      */
     public Reposition forBalance() {
         requireIdleMove("balance");
@@ -135,17 +138,18 @@ public final class Reposition {
         return this;
     }
 
-    /** {@return whether it is {@link #forBalance}} */
+    /** {@return whether this move was marked with {@link #forBalance}} */
     public boolean isForBalance() {
         return isForBalance;
     }
 
     /**
-     * The move has to improve the spread of its extent. It goes before those for balance. Refused for anything but a slot, it leaves the queue:
-     * {@link ExtentListener#onMoveRefused}. Needs feature level 4; below it the server takes it for an ordinary move.
+     * Marks this as a move that must improve its extent's spread. It has priority over locality and balance moves.
+     * Below feature level 4, the server treats it as an ordinary move. If it is refused for any reason except a lack of
+     * slots, it leaves the queue and {@link ExtentListener#onMoveRefused} is called.
      *
-     * @return this.
-     * @throws IllegalStateException if it is no {@link #move}, or is in a queue.
+     * @return this reposition.
+     * @throws IllegalStateException if this is not a {@link #move}, or is already queued.
      */
     public Reposition forSpread() {
         requireIdleMove("spread");
@@ -153,17 +157,18 @@ public final class Reposition {
         return this;
     }
 
-    /** {@return whether it is {@link #forSpread}} */
+    /** {@return whether this move was marked with {@link #forSpread}} */
     public boolean isForSpread() {
         return isForSpread;
     }
 
     /**
-     * The move has to bring the replica to its {@link #localNode}. It goes behind those for spread and before those for balance. Refused for anything but a
-     * slot, it leaves the queue: {@link ExtentListener#onMoveRefused}. Needs feature level 4; below it the server takes it for an ordinary move.
+     * Marks this as a move that must bring the replica to its {@link #localNode}. Its priority is below spread moves
+     * and above balance moves. Below feature level 4, the server treats it as an ordinary move. If it is refused for
+     * any reason except a lack of slots, it leaves the queue and {@link ExtentListener#onMoveRefused} is called.
      *
-     * @return this.
-     * @throws IllegalStateException if it is no {@link #move}, or is in a queue.
+     * @return this reposition.
+     * @throws IllegalStateException if this is not a {@link #move}, or is already queued.
      */
     public Reposition forLocality() {
         requireIdleMove("locality");
@@ -171,7 +176,7 @@ public final class Reposition {
         return this;
     }
 
-    /** {@return whether it is {@link #forLocality}} */
+    /** {@return whether this move was marked with {@link #forLocality}} */
     public boolean isForLocality() {
         return isForLocality;
     }
@@ -184,10 +189,10 @@ public final class Reposition {
     }
 
     /**
-     * Marks a rebuild whose copies have failed again and again, so that balance does not wait for it.
+     * Marks a rebuild whose copies keep failing, so that balancing does not wait for it.
      *
-     * @param fails default: false.
-     * @return this.
+     * @param fails whether they keep failing; false by default.
+     * @return this reposition.
      */
     public Reposition failsRepeatedly(final boolean fails) {
         failsRepeatedly = fails;
@@ -195,10 +200,10 @@ public final class Reposition {
     }
 
     /**
-     * The extent is replicated.
+     * Specifies that the extent is replicated.
      *
-     * @param count replicas of the extent.
-     * @return this.
+     * @param count the number of replicas.
+     * @return this reposition.
      */
     public Reposition replicas(final int count) {
         replicas = count;
@@ -208,11 +213,11 @@ public final class Reposition {
     }
 
     /**
-     * The extent is erasure coded.
+     * Specifies that the extent is erasure coded.
      *
-     * @param dataShards   k.
-     * @param parityShards m.
-     * @return this.
+     * @param dataShards the number of data shards, k.
+     * @param parityShards the number of parity shards, m.
+     * @return this reposition.
      */
     public Reposition erasureCode(final int dataShards, final int parityShards) {
         replicas = 0;
@@ -222,10 +227,10 @@ public final class Reposition {
     }
 
     /**
-     * Nominal size of the segment.
+     * Sets the nominal size of the segment.
      *
-     * @param bytes default 0: by extent size and resiliency.
-     * @return this.
+     * @param bytes the size, or 0 (the default) to derive it from the extent size and the erasure code, if any.
+     * @return this reposition.
      */
     public Reposition segmentBytes(final long bytes) {
         segmentBytes = bytes;
@@ -233,10 +238,10 @@ public final class Reposition {
     }
 
     /**
-     * How many segments the extent may still lose: the fewer, the earlier it goes.
+     * Sets how many more segments the extent can lose and stay readable. Extents with less redundancy are served first.
      *
-     * @param segments count.
-     * @return this.
+     * @param segments the remaining redundancy.
+     * @return this reposition.
      */
     public Reposition redundancyLeft(final int segments) {
         redundancyLeft = Math.clamp(segments, 0, 254);
@@ -244,10 +249,10 @@ public final class Reposition {
     }
 
     /**
-     * Among extents that may lose as many segments, those of the volumes that matter more go first.
+     * Sets the priority of the extent's volume, which orders extents with the same remaining redundancy.
      *
-     * @param priority from 0, the default, to 254, the highest.
-     * @return this.
+     * @param priority from 0 (the default and lowest) to 254.
+     * @return this reposition.
      */
     public Reposition volumePriority(final int priority) {
         volumePriority = Math.clamp(priority, 0, 254);
@@ -255,10 +260,10 @@ public final class Reposition {
     }
 
     /**
-     * The zone that the extent prefers.
+     * Sets the extent's preferred zone, as given at its allocation.
      *
-     * @param zone id; 0: none.
-     * @return this.
+     * @param zone the zone id, or 0 for none.
+     * @return this reposition.
      */
     public Reposition preferZone(final int zone) {
         preferredZone = zone;
@@ -266,11 +271,12 @@ public final class Reposition {
     }
 
     /**
-     * The node where the extent's volume is attached. A replica there stays unless its chunk is nearly full, and a rebuild or a drain goes there if it has
-     * none. Ignored for erasure codes. Not read below feature level 4.
+     * Sets the node where the extent's volume is attached. A replica on that node stays there unless its chunk is
+     * nearly full. If the node has no replica, a rebuild or drain prefers it as destination. Ignored for erasure codes
+     * and below feature level 4.
      *
-     * @param node id; 0: none.
-     * @return this.
+     * @param node the node id, or 0 for none.
+     * @return this reposition.
      */
     public Reposition localNode(final int node) {
         localNode = node;
@@ -278,11 +284,12 @@ public final class Reposition {
     }
 
     /**
-     * All chunks with a segment of the extent, silent ones too: only those that keep alive are read. Where too few are left, name the LOST ones as well, and the segment goes
-     * on by itself if one comes back.
+     * Sets the chunks that hold the extent's other segments. Include unresponsive chunks; the server selects only live
+     * ones for reading. If too few remain, also include LOST chunks, so that the rebuild resumes automatically if one
+     * returns.
      *
-     * @param chunks ids.
-     * @return this.
+     * @param chunks the chunk ids.
+     * @return this reposition.
      */
     public Reposition sources(final int... chunks) {
         sources = chunks.clone();
@@ -290,10 +297,10 @@ public final class Reposition {
     }
 
     /**
-     * Chunks not to be used as destination.
+     * Sets the chunks that must not be chosen as the destination.
      *
-     * @param chunks ids.
-     * @return this.
+     * @param chunks the chunk ids.
+     * @return this reposition.
      */
     public Reposition exclude(final int... chunks) {
         excluded = chunks.clone();
@@ -301,86 +308,79 @@ public final class Reposition {
     }
 
     /**
-     * Keeps something of the application's own, to know the segment by.
+     * Attaches an application object, by which callbacks can identify the segment.
      *
-     * @param object anything.
-     * @return this.
+     * @param object any object.
+     * @return this reposition.
      */
     public Reposition attach(final Object object) {
         attachment = object;
         return this;
     }
 
-    /**
-     * What was attached.
-     *
-     * @return it, or null.
-     */
+    /** {@return the object passed to {@link #attach}, or null} */
     public @Nullable Object attachment() {
         return attachment;
     }
 
     /**
-     * Number that no other one has while it runs: the server's, or below 0 where that gives none. Keep it with the tables: whoever restarts tells it to
-     * {@link ExtentProtocol#preloadReposition}.
+     * Returns the number that identifies this copy among the running ones. The server assigns it; if the server assigns
+     * none, it is a negative local number. Persist it with the extent table, to pass it to
+     * {@link ExtentProtocol#preloadReposition} after a restart.
      *
-     * @return 0 before it may begin.
+     * @return the number, or 0 before the copy is granted.
      */
     public long number() {
         return number;
     }
 
-    /**
-     * Space version under which the destination was reserved.
-     *
-     * @return 0 before it may begin.
-     */
+    /** {@return the space version under which the destination was reserved, or 0 before the copy is granted} */
     public long version() {
         return version;
     }
 
-    /**
-     * Chunk to write to.
-     *
-     * @return id; 0 before it may begin.
-     */
+    /** {@return the id of the chunk to write to, or 0 before the copy is granted} */
     public int destination() {
         return destination;
     }
 
     /**
-     * Chunks to read from, best first: one for a replica, k for an erasure code, and the chunk itself for a shard that is moved.
+     * Returns the chunks to read from: one for a replica, k to rebuild a shard, or the shard's own chunk to move it.
      *
-     * @return ids.
+     * @return the chunk ids, best first.
      */
     public int[] readFrom() {
         return Arrays.copyOf(ranked, Math.min(ranked.length, Math.max(1, data)));
     }
 
     /**
-     * Why it does not run yet.
+     * Returns why the server last refused this reposition.
      *
-     * @return {@link ResultCode#NO_SLOT} or another refusal; {@link ResultCode#OK}: it was not refused.
+     * @return {@link ResultCode#NO_SLOT} or another refusal, or {@link ResultCode#OK} if it was not refused.
      */
     public ResultCode refusal() {
         return refusal;
     }
 
     /**
-     * What stands behind the {@link #refusal}.
+     * Returns the detailed reason for the {@link #refusal()}.
      *
-     * @return {@link Reason#SOURCES_LOST} where the extent has lost its data; {@link Reason#NONE} where the server does not tell.
+     * @return the reason, such as {@link Reason#SOURCES_LOST} if the extent has lost its data; {@link Reason#NONE} if
+     *     the server gave none.
      */
     public Reason reason() {
         return reason;
     }
 
-    /** {@return number of {@link SpaceClass}} */
+    /** {@return the segment's {@link SpaceClass} number} */
     public int spaceClass() {
         return spaceClass;
     }
 
-    /** {@return whether it was last refused because no chunk has space for it, or is far enough from the other segments} */
+    /**
+     * {@return whether the last refusal was because no chunk has enough free space, or none is in a separate failure
+     * domain from the other segments}
+     */
     public boolean lacksDestination() {
         return refusal == ResultCode.NO_SPACE || refusal == ResultCode.NO_DOMAIN;
     }
@@ -397,17 +397,23 @@ public final class Reposition {
         return rank() == other.rank() && redundancyLeft == other.redundancyLeft;
     }
 
-    /** Rebuilds, then evacuations and the application's own moves, then spread, locality and balance. */
+    /**
+     * Returns the priority class, with 0 first: rebuilds, then drains and the application's own moves, then spread,
+     * locality and balance moves.
+     */
     int rank() {
         return kind == RepositionKind.RECOVER ? 0 : isForBalance ? 4 : isForLocality ? 3 : isForSpread ? 2 : 1;
     }
 
-    /** Whether a refusal ends it: a picker finds it again if it is still wanted. */
+    /**
+     * Returns whether this is a move that is dropped rather than retried when refused. A picker chooses it again if it
+     * is still needed.
+     */
     boolean isOptional() {
         return isForBalance || isForSpread || isForLocality;
     }
 
-    /** Whether it is a rebuild that nothing but a lack of slots holds up. */
+    /** Returns whether this is a rebuild that is blocked by nothing except, possibly, a lack of slots. */
     boolean canProgress() {
         return kind == RepositionKind.RECOVER
                 && sources.length > 0
@@ -419,7 +425,7 @@ public final class Reposition {
         return segmentBytes != 0 ? segmentBytes : extentBytes / Math.max(1, data);
     }
 
-    /** One at each chunk that is read, and one where it is written. */
+    /** Returns the number of slots that a rebuild needs: one at each source, and one at the destination. */
     int slots() {
         return Math.max(1, data) + 1;
     }
@@ -428,7 +434,10 @@ public final class Reposition {
         return volumePriority;
     }
 
-    /** The chunks that may be read. A segment that is moved can be read where it stands; a shard is read nowhere else while its chunk lives. */
+    /**
+     * Returns the chunks that may serve as sources. A moved replica can also be read from its own chunk; a moved shard
+     * is read only from there, as long as that chunk is alive.
+     */
     int[] readable() {
         if (kind == RepositionKind.RECOVER) {
             return sources;
@@ -438,7 +447,7 @@ public final class Reposition {
         return chunks;
     }
 
-    /** Whether the state of one of these chunks matters to it. */
+    /** Returns whether any of the given chunks is a source or the replaced chunk. */
     boolean dependsOnAny(final IntHashSet chunks) {
         for (final int source : sources) {
             if (chunks.contains(source)) {
@@ -448,7 +457,9 @@ public final class Reposition {
         return chunks.contains(replaced);
     }
 
-    /** Takes over where it may run; reads the whole item. */
+    /**
+     * Marks this reposition as running, and copies its destination and sources from the reply. Consumes the whole item.
+     */
     void granted(final long spaceVersion, final ReserveForRepositionReplyDecoder.ItemsDecoder item) {
         state = State.RUNNING;
         version = spaceVersion;

@@ -19,36 +19,49 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Segments that wait to be rebuilt or moved. Each is asked for in its turn; those that find no free slot wait, and when the server tells that one is free at a
- * chunk, the first of those that can be read there is asked for at once. So none that could run waits for others that cannot.
+ * A priority queue of segments to rebuild or move, which requests destinations and slots for them from the server. A
+ * segment that gets no slot is set aside, and requested again as soon as the server announces a free slot at one of its
+ * sources. Blocked segments therefore do not delay those that could run.
  *
- * <p>The order: missing segments, then those that are moved, then those {@link Reposition#forSpread for spread} and
- * {@link Reposition#forLocality for locality}, last those {@link Reposition#forBalance for balance}; whose extent may lose the fewest more segments; whose volume matters more; who came first.
+ * <p>Rebuilds come first, then ordinary moves, then moves {@link Reposition#forSpread for spread},
+ * {@link Reposition#forLocality for locality} and {@link Reposition#forBalance for balance}. Within each kind, the
+ * order is by least remaining redundancy, then by highest volume priority, then by arrival.
  *
- * <p>Each segment that may begin is told by {@link ExtentListener#onReposition}, and ends with {@link ExtentProtocol#endReposition(Reposition, boolean)}. Not thread-safe.
+ * <p>{@link ExtentListener#onReposition} is called for each copy that may start; end it with
+ * {@link ExtentProtocol#endReposition(Reposition, boolean)}. Not thread-safe.
  */
 public final class RepositionQueue {
-    /** Segments that are asked for at once, in their order. */
+    /** The maximum number of segments in one request. */
     private static final int BATCH = 64;
 
     /**
-     * Where slots are free at a chunk, so many more segments are asked for: the first ones may lack a slot elsewhere, and the last ones wait for the next slot there.
-     * An erasure code needs many at once.
+     * How many segments are requested beyond the number of slots freed at a chunk. The first ones may lack a slot at
+     * another chunk, especially with erasure codes, which need many at once; the rest then wait for the chunk's next
+     * free slot.
      */
     private static final int LOOK_AHEAD = 4;
 
-    /** How many are asked for again where no news of slots came for a while: they may have been lost. */
+    /**
+     * The number of refused segments of each kind that are retried periodically, in case an event about free slots was
+     * lost.
+     */
     private static final int RETRIES = 16;
 
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Of the order, from the highest: rank, redundancy that is left, priority of the volume, age. */
+    /**
+     * The number of low bits of the sort key that hold the arrival sequence. Above them, from the most significant:
+     * rank, remaining redundancy and volume priority.
+     */
     private static final int AGE_BITS = 44;
 
-    /** Slots that are free at a chunk, as told. */
+    /** The number of free slots that the server has announced for a chunk. */
     private record Freed(int chunk, int slots) {}
 
-    /** What a request asked for, and at which chunk a slot was free; 0: it was its turn. */
+    /**
+     * The segments of an unanswered request, and the chunk whose free slots triggered it; chunk 0 for a request from
+     * the head of the queue.
+     */
     private record Asked(List<Reposition> items, int chunk) {}
 
     private final ExtentListener listener;
@@ -57,40 +70,49 @@ public final class RepositionQueue {
     private final int maxItems;
     private final RepositionRequest request = new RepositionRequest();
 
-    /** Those to be asked for in their turn. */
+    /** The segments that are ready to be requested, in priority order. */
     private final TreeSet<Reposition> line = new TreeSet<>(Comparator.comparingLong(each -> each.order));
 
-    /** Those that wait for a slot. */
+    /** The segments that are waiting for a slot. */
     private final TreeSet<Reposition> blocked = new TreeSet<>(line.comparator());
 
-    /** The same, by the chunks from which each can be read. */
+    /** The segments that are waiting for a slot, indexed by each of their source chunks. */
     private final Int2ObjectHashMap<TreeSet<Reposition>> blockedAt = new Int2ObjectHashMap<>();
 
-    /** Those that wait for a chunk to change. */
+    /** The segments that are waiting for a chunk's state to change. */
     private final ParkedRepositions parked = new ParkedRepositions();
 
-    /** Missing ones that were refused for another reason, in that order. */
+    /** The rebuilds that were refused for another reason, such as a lack of space, in order of refusal. */
     private final SequencedSet<Reposition> stuck = new LinkedHashSet<>();
 
-    /** The same of moves. They stand apart, so that a drain without room does not take the turns of rebuilds. */
+    /**
+     * The moves that were refused for another reason, such as a lack of space. They are kept separately, so that a
+     * drain without free space does not use up the retries of rebuilds.
+     */
     private final SequencedSet<Reposition> stuckMoves = new LinkedHashSet<>();
 
     private final Long2ObjectHashMap<Asked> asked = new Long2ObjectHashMap<>();
 
-    /** A set, so that news do not pile up while no more segments may run. */
+    /**
+     * Unprocessed announcements of free slots. It is a set, so that duplicates do not accumulate while the concurrency
+     * limit is reached.
+     */
     private final SequencedSet<Freed> freed = new LinkedHashSet<>();
 
-    /** Segments that are missing, whether or not they are being rebuilt, by how many more their extents may lose; the last ones: several. */
+    /**
+     * The number of missing segments, including those being rebuilt, by their extent's remaining redundancy: 0, 1, and
+     * 2 or more.
+     */
     private final int[] missing = new int[3];
 
-    /** Segments that are missing, by what they wait for. */
+    /** The number of missing segments, by what they are waiting for. */
     private final int[] waiting = new int[Wait.values().length];
 
     private final ActiveRebuilds rebuilds = new ActiveRebuilds();
 
     private int maxRunning = Integer.MAX_VALUE;
 
-    /** Segments that run, or are asked for and so may run soon. */
+    /** The number of copies that are running, or are requested and may start soon. */
     private int underWay;
 
     private int unrecoverable;
@@ -113,9 +135,10 @@ public final class RepositionQueue {
     }
 
     /**
-     * Bounds how many segments of this queue run at once. The others are not asked for, so they hold neither slots nor space.
+     * Limits how many copies from this queue run concurrently. The others are not requested yet, so they hold neither
+     * slots nor space.
      *
-     * @param segments at least 1; default: as many as the server has slots for.
+     * @param segments the limit, at least 1. By default, only the server's slots limit the copies.
      */
     public void maxRunning(final int segments) {
         if (segments < 1) {
@@ -135,9 +158,9 @@ public final class RepositionQueue {
     }
 
     /**
-     * Puts a segment in the queue.
+     * Adds a rebuild or move to the queue.
      *
-     * @param segment that does not wait or run.
+     * @param segment a reposition that is neither queued nor running.
      */
     public void add(final Reposition segment) {
         if (segment.state != State.IDLE) {
@@ -154,9 +177,10 @@ public final class RepositionQueue {
     }
 
     /**
-     * Counts a segment as missing without asking for it, as during the pause after a copy that failed. To go on, {@link #remove} and {@link #add} it.
+     * Counts a segment as missing without requesting its rebuild, for example during the backoff after a failed copy.
+     * To resume, {@link #remove} it and {@link #add} it again.
      *
-     * @param segment that does not wait or run.
+     * @param segment a reposition that is neither queued nor running.
      */
     public void postpone(final Reposition segment) {
         add(segment);
@@ -166,10 +190,10 @@ public final class RepositionQueue {
     }
 
     /**
-     * Takes a segment out of the queue: its extent is gone, or whole again.
+     * Removes a waiting rebuild or move, for example because its extent was deleted or is no longer degraded.
      *
-     * @param segment to be forgotten.
-     * @return false if it is not there: it runs, or has been asked for and may do so soon.
+     * @param segment the reposition to remove.
+     * @return false if it is not waiting: it is not queued, is running, or has been requested and may start soon.
      */
     public boolean remove(final Reposition segment) {
         if (segment.state != State.WAITING && segment.state != State.REFUSED) {
@@ -180,11 +204,7 @@ public final class RepositionQueue {
         return true;
     }
 
-    /**
-     * Segments that do not run yet.
-     *
-     * @return how many.
-     */
+    /** {@return the number of queued segments whose copies have not started, excluding postponed ones} */
     public int size() {
         return line.size()
                 + blocked.size()
@@ -194,16 +214,15 @@ public final class RepositionQueue {
                 + asked.values().stream().mapToInt(each -> each.items.size()).sum();
     }
 
-    /**
-     * Of these, those that were refused for want of a slot, and wait for one.
-     *
-     * @return how many.
-     */
+    /** {@return the number of queued segments that were refused for lack of a slot and are waiting for one} */
     public int waitingForSlots() {
         return blocked.size();
     }
 
-    /** Tells with a heartbeat what is missing, and what it waits for. What is only moved is not missing. */
+    /**
+     * Writes the numbers of missing segments, and of those waiting for slots or space, into a heartbeat. Moves do not
+     * count as missing.
+     */
     void encode(final EmHeartbeatEncoder beat) {
         beat.missingAtRisk(missing[0])
                 .missingOneLeft(missing[1])
@@ -218,7 +237,7 @@ public final class RepositionQueue {
         return rebuilds;
     }
 
-    /** Whether anything is missing. */
+    /** Returns whether any rebuild is queued or running. */
     boolean isAnyMissing() {
         return missing[0] + missing[1] + missing[2] > 0;
     }
@@ -238,7 +257,7 @@ public final class RepositionQueue {
         segment.waitsFor = what;
     }
 
-    /** A segment waits or runs no longer. */
+    /** Updates the counts and notifies the picker after a reposition has finished or been removed. */
     void onEnd(final Reposition segment, final boolean succeeded) {
         underWay -= segment.state == State.RUNNING ? 1 : 0;
         leave(segment, succeeded);
@@ -258,7 +277,7 @@ public final class RepositionQueue {
         segment.state = State.IDLE;
     }
 
-    /** Notes why a segment was refused; gives whether that is the first news of its loss. */
+    /** Records why a segment was refused, and returns whether it has just become unrecoverable. */
     private boolean reason(final Reposition segment, final Reason reason) {
         final int change = (isLost(segment, reason) ? 1 : 0) - (isLost(segment, segment.reason) ? 1 : 0);
         segment.reason = reason;
@@ -296,14 +315,20 @@ public final class RepositionQueue {
         return sent;
     }
 
-    /** How many a request may ask for now: all of them may be granted. */
+    /**
+     * Returns the maximum number of segments for the next request, such that granting all of them stays within the
+     * concurrency limit.
+     */
     private int room() {
         return Math.min(maxItems, maxRunning - underWay);
     }
 
-    /** Those that were stuck longest, and the first of those that wait for slots, get another turn. */
+    /**
+     * Requeues some refused segments: the most urgent ones waiting for slots, those refused longest ago for other
+     * reasons, and parked ones that are due.
+     */
     private void retry() {
-        // Under a low bound, requests are small: more retries would take all their turns.
+        // With a low concurrency limit, requests are small, and more retries would crowd out the other segments.
         final int retries = Math.min(RETRIES, maxRunning);
         for (final Reposition each : first(blocked, retries)) {
             take(each);
@@ -340,7 +365,10 @@ public final class RepositionQueue {
         }
     }
 
-    /** Asks for those that can be read at a chunk; where there are none, others may be written there. False if the request must wait. */
+    /**
+     * Requests blocked segments for a chunk with free slots: those that can be read from it or, if there are none, any
+     * that might be written to it. Returns false if the request must wait.
+     */
     private boolean askAt(final Freed there, final long nowNs) {
         final TreeSet<Reposition> readable = blockedAt.get(there.chunk);
         final List<Reposition> items =
@@ -348,7 +376,10 @@ public final class RepositionQueue {
         return items.isEmpty() || (!yieldsToLine(items.getFirst()) && ask(items, there.chunk, nowNs));
     }
 
-    /** Under a bound, a segment that runs keeps another from running, wherever their slots are. */
+    /**
+     * Returns whether a blocked segment must wait for a more urgent one that is ready. This matters only with a
+     * concurrency limit, under which copies compete even if they use different chunks.
+     */
     private boolean yieldsToLine(final Reposition segment) {
         return maxRunning != Integer.MAX_VALUE
                 && !line.isEmpty()
@@ -356,8 +387,8 @@ public final class RepositionQueue {
     }
 
     /**
-     * The first ones, as far as they are equally urgent: so the most urgent ones of all extent managers are asked for before any other, where all of them begin at
-     * once.
+     * Returns up to {@code count} segments from the head of a set, all equally urgent. If all extent managers start
+     * together, the server then sees the most urgent requests of each before any others.
      */
     private static List<Reposition> first(final Set<Reposition> from, final int count) {
         final List<Reposition> items = new ArrayList<>(Math.min(count, from.size()));
@@ -388,7 +419,7 @@ public final class RepositionQueue {
         return true;
     }
 
-    /** Out of wherever it waits. */
+    /** Removes a segment from whichever waiting set holds it. */
     private void take(final Reposition segment) {
         waitFor(segment, Wait.NOTHING);
         if (segment.state == State.WAITING) {
@@ -413,7 +444,10 @@ public final class RepositionQueue {
         return asked.containsKey(correlationId);
     }
 
-    /** Destinations were granted, and stand in the ledger already; what was refused waits. */
+    /**
+     * Handles the reply to one of the queue's requests: starts the granted copies, whose destinations are already in
+     * the ledger, and sets aside or drops the refused ones.
+     */
     void onReply(final long correlationId, final long version, final ReserveForRepositionReplyDecoder reply) {
         final Asked request = end(correlationId);
         boolean isAllGranted = true;
@@ -422,7 +456,8 @@ public final class RepositionQueue {
             items.next();
             final Reposition segment = request.items.get(item++);
             if (segment.kind() == RepositionKind.MIGRATE && !hasRoom(segment.refusal) && hasRoom(items.result())) {
-                // What held up this one may have held up a whole drain, which should not go on at the pace of retries.
+                // This move has found space again. A whole drain may have been blocked for the same reason, so requeue
+                // more moves now instead of waiting for the periodic retry.
                 lineUp(stuckMoves, 2);
             }
             segment.refusal = items.result();
@@ -433,7 +468,7 @@ public final class RepositionQueue {
                 segment.granted(version, items);
                 underWay++;
                 if (segment.number <= 0) {
-                    // Granted by a server that gives no numbers.
+                    // An older server assigns no reposition numbers.
                     segment.number = running.addOwn(
                             segment.version(), segment.destination(), segment.spaceClass(), segment.grantedBytes);
                 }
@@ -469,7 +504,10 @@ public final class RepositionQueue {
         return move.refusal == ResultCode.NO_SLOT && (move.pick == null || !move.pick.isWithdrawn());
     }
 
-    /** Its picker finds another, or this one again. The reason stays for the listener to read. */
+    /**
+     * Drops a refused optional move; its picker will choose another, or this one again. The refusal reason is kept for
+     * the listener.
+     */
     private void drop(final Reposition segment) {
         leave(segment, false);
         listener.onMoveRefused(segment);
@@ -479,7 +517,8 @@ public final class RepositionQueue {
         segment.state = State.REFUSED;
         waitFor(segment, segment.refusal == ResultCode.NO_SLOT ? Wait.SLOT : Wait.SPACE);
         if (segment.reason == Reason.MOVE_UPHILL || segment.reason == Reason.MOVE_LOWERS_SPREAD) {
-            // It is better off where it stands, and will be a second later too.
+            // The segment's current chunk is better than any destination, and a retry in a second would not change
+            // that.
             parked.add(segment);
             return;
         }
@@ -499,7 +538,7 @@ public final class RepositionQueue {
         }
     }
 
-    /** Nothing is known of what a request asked for, or it was refused as a whole: all have their turn again. */
+    /** Schedules a retry for all segments of a request that was refused as a whole or whose outcome is unknown. */
     void onEnded(final long correlationId) {
         for (final Reposition each : end(correlationId).items) {
             each.state = State.REFUSED;

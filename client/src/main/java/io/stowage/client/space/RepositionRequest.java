@@ -10,7 +10,8 @@ import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Builds a {@code ReserveForReposition} of many segments, to be sent as often as wanted.
+ * Builds a {@code ReserveForReposition} request for several segments. Each setter applies to the item added last, and
+ * the request can be sent repeatedly.
  *
  * <pre>{@code
  * request.clear(RepositionKind.RECOVER)
@@ -19,25 +20,25 @@ import org.agrona.ExpandableArrayBuffer;
  * final long correlationId = client.reserveForReposition(request);
  * }</pre>
  *
- * <p>Reusable; allocates only when a request is longer than any before. Not thread-safe.
+ * <p>Reusable; allocates only to grow its buffer. Not thread-safe.
  */
 public final class RepositionRequest extends ItemizedRequest {
     private final ReserveForRepositionWriter writer = new ReserveForRepositionWriter();
-    /** Takes what is told where there is no item that it could concern. */
+    /** A dummy item that is never sent. It absorbs setter calls made while there is no current item. */
     private final ItemsEncoder nobody = nobody();
 
     private ItemsEncoder item = nobody;
 
-    /** An empty request to recover. */
+    /** Creates an empty request for rebuilds. */
     public RepositionRequest() {
         begin(RepositionKind.RECOVER);
     }
 
     /**
-     * Starts over.
+     * Removes all items and sets the kind of the request.
      *
-     * @param why the segments are rebuilt on other chunks.
-     * @return this.
+     * @param why whether the segments are rebuilt ({@code RECOVER}) or moved ({@code MIGRATE}).
+     * @return this request.
      */
     public RepositionRequest clear(final RepositionKind why) {
         begin(why);
@@ -46,19 +47,22 @@ public final class RepositionRequest extends ItemizedRequest {
         return this;
     }
 
-    /** The protocol tells when a reposition ends, so that it can hold slots. */
+    /**
+     * Starts encoding a request. Its copies take slots, which is possible because the protocol reports when each one
+     * ends.
+     */
     private void begin(final RepositionKind why) {
         writer.wrap(buffer, 0, why);
         writer.takeSlots();
     }
 
     /**
-     * Adds a segment: one of 3 replicas of the extent size, unless told otherwise by the calls that follow.
+     * Adds a segment to rebuild or move. By default, its extent has the standard size and 3 replicas.
      *
-     * @param spaceClass number of {@link SpaceClass}.
-     * @param chunk      whose segment is missing, or is to be moved away. A missing one is rebuilt on the same chunk, whose disk may have been
-     *                   swapped, where no other can take it, unless that is excluded.
-     * @return this.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param chunk the id of the chunk whose segment is missing or should move. If no other chunk can take a missing
+     *     segment, it is rebuilt on this one, whose disk may have been replaced; {@link #exclude} prevents that.
+     * @return this request.
      */
     public RepositionRequest item(final int spaceClass, final int chunk) {
         count(spaceClass);
@@ -67,31 +71,31 @@ public final class RepositionRequest extends ItemizedRequest {
     }
 
     /**
-     * The extent is replicated.
+     * Specifies that the current item's extent is replicated.
      *
-     * @param count replicas of the extent.
-     * @return this.
+     * @param count the number of replicas.
+     * @return this request.
      */
     public RepositionRequest replicas(final int count) {
         return resiliency(count, 0, 0);
     }
 
     /**
-     * The extent is erasure coded.
+     * Specifies that the current item's extent is erasure coded.
      *
-     * @param data   shards with data, k.
-     * @param parity shards with parity, m.
-     * @return this.
+     * @param data the number of data shards, k.
+     * @param parity the number of parity shards, m.
+     * @return this request.
      */
     public RepositionRequest erasureCode(final int data, final int parity) {
         return resiliency(0, data, parity);
     }
 
     /**
-     * Nominal size of the segment.
+     * Sets the nominal size of the current item's segment.
      *
-     * @param bytes 0: by extent size and resiliency.
-     * @return this.
+     * @param bytes the size, or 0 to derive it from the extent size and the erasure code, if any.
+     * @return this request.
      */
     public RepositionRequest segmentBytes(final long bytes) {
         item.segmentBytes(bytes);
@@ -99,10 +103,10 @@ public final class RepositionRequest extends ItemizedRequest {
     }
 
     /**
-     * A destination to take first, if its load allows.
+     * Sets the preferred destination, which is used unless it is too full.
      *
-     * @param chunk id; 0: none.
-     * @return this.
+     * @param chunk the chunk id, or 0 for none.
+     * @return this request.
      */
     public RepositionRequest prefer(final int chunk) {
         item.prefer(chunk);
@@ -110,10 +114,10 @@ public final class RepositionRequest extends ItemizedRequest {
     }
 
     /**
-     * The zone that the extent prefers, as when it was allocated: the majority of its segments stays there.
+     * Sets the extent's preferred zone, as given at its allocation. The majority of its segments stays there.
      *
-     * @param zone id; 0: none.
-     * @return this.
+     * @param zone the zone id, or 0 for none.
+     * @return this request.
      */
     public RepositionRequest preferZone(final int zone) {
         item.preferZone(zone);
@@ -121,11 +125,12 @@ public final class RepositionRequest extends ItemizedRequest {
     }
 
     /**
-     * The node where the extent's volume is attached. A replica there stays unless its chunk is nearly full, and a rebuild or a drain goes there if it has
-     * none. Ignored for erasure codes. Not read below feature level 4.
+     * Sets the node where the extent's volume is attached. A replica on that node stays there unless its chunk is
+     * nearly full. If the node has no replica, a rebuild or drain prefers it as destination. Ignored for erasure codes
+     * and below feature level 4.
      *
-     * @param node id; 0: none.
-     * @return this.
+     * @param node the node id, or 0 for none.
+     * @return this request.
      */
     public RepositionRequest localNode(final int node) {
         item.localNode(node);
@@ -133,10 +138,10 @@ public final class RepositionRequest extends ItemizedRequest {
     }
 
     /**
-     * How many segments the extent may still lose.
+     * Sets how many more segments the extent can lose and stay readable.
      *
-     * @param segments count.
-     * @return this.
+     * @param segments the remaining redundancy.
+     * @return this request.
      */
     public RepositionRequest redundancyLeft(final int segments) {
         item.redundancyLeft((short) segments);
@@ -144,10 +149,10 @@ public final class RepositionRequest extends ItemizedRequest {
     }
 
     /**
-     * Among extents that may lose as many segments, those of a higher number go first.
+     * Sets the priority of the extent's volume, which orders extents with the same remaining redundancy.
      *
-     * @param priority from 0 to 254.
-     * @return this.
+     * @param priority from 0 (the default and lowest) to 254.
+     * @return this request.
      */
     public RepositionRequest volumePriority(final int priority) {
         item.volumePriority((short) priority);
@@ -155,9 +160,10 @@ public final class RepositionRequest extends ItemizedRequest {
     }
 
     /**
-     * The move is one that {@link ExtentListener#onMoves} asked for: it is granted only towards a chunk that should gain.
+     * Marks the current item as a balance move requested by {@link ExtentListener#onMoves}. It is granted only towards
+     * a chunk that is below its target.
      *
-     * @return this.
+     * @return this request.
      */
     public RepositionRequest forBalance() {
         item.forBalance(BooleanType.TRUE);
@@ -165,10 +171,10 @@ public final class RepositionRequest extends ItemizedRequest {
     }
 
     /**
-     * What the move has to achieve, or be refused. Not read below feature level 4.
+     * Sets what the move must improve; the server refuses it otherwise. Ignored below feature level 4.
      *
-     * @param goal default: {@link MoveGoal#NONE}.
-     * @return this.
+     * @param goal the goal; {@link MoveGoal#NONE} by default.
+     * @return this request.
      */
     public RepositionRequest goal(final MoveGoal goal) {
         item.goal(goal);
@@ -176,10 +182,10 @@ public final class RepositionRequest extends ItemizedRequest {
     }
 
     /**
-     * A chunk with a healthy segment of the extent; call it once for each.
+     * Adds a chunk that holds a healthy segment of the extent. Call it once for each such chunk.
      *
-     * @param chunk id.
-     * @return this.
+     * @param chunk the chunk id.
+     * @return this request.
      */
     public RepositionRequest source(final int chunk) {
         writer.source(chunk);
@@ -187,10 +193,10 @@ public final class RepositionRequest extends ItemizedRequest {
     }
 
     /**
-     * A chunk not to be used as destination; call it once for each.
+     * Adds a chunk that must not be chosen as the destination.
      *
-     * @param chunk id.
-     * @return this.
+     * @param chunk the chunk id.
+     * @return this request.
      */
     public RepositionRequest exclude(final int chunk) {
         writer.exclude(chunk);
@@ -198,12 +204,13 @@ public final class RepositionRequest extends ItemizedRequest {
     }
 
     /**
-     * Completes the frame under a header; the items stay as they are and may be sent again.
+     * Completes the frame by writing its header and space version. The items are unchanged, so it can be called again
+     * for a retry.
      *
-     * @param identity      of the sender.
-     * @param correlationId of this try.
-     * @param version       space version.
-     * @return length of the frame, bytes.
+     * @param identity the sender's identity.
+     * @param correlationId the id of this attempt.
+     * @param version the space version.
+     * @return the length of the frame in bytes.
      */
     @Override
     public int finish(final CommandIdentity identity, final long correlationId, final long version) {

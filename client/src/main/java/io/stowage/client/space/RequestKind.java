@@ -1,25 +1,25 @@
 package io.stowage.client.space;
 
-/** What a request in flight asks for. */
+/** The kinds of tracked requests that an extent manager sends. */
 enum RequestKind {
-    /** Locations of new segments. */
+    /** Reserves locations for new segments. */
     ALLOCATION,
 
-    /** Sources and destinations of repositions. */
+    /** Reserves sources and destinations for rebuilds or moves. */
     REPOSITION,
 
-    /** To give locations or destinations back, as the application said. */
+    /** Releases reserved space at the application's request. */
     FREE,
 
-    /** To give back what the application did not want of a reply; it knows nothing of this request. */
+    /** Releases the part of a grant that the application abandoned. The listener is not notified of the result. */
     SILENT_FREE,
 
-    /** To change what the report in force said; the application knows nothing of this message. */
+    /** Corrects the server's current space report. The protocol sends it by itself. */
     DELTA;
 
     /**
-     * Whether a request may be sent again whose answer was lost: what it reserved under its old version disappears with the next
-     * report. What gives back would take twice.
+     * Returns whether the request is safe to resend after its reply was lost. Reservations are, because the next report
+     * clears what the first attempt reserved. A release or delta could be applied twice.
      */
     boolean isRepeatable() {
         return this == ALLOCATION || this == REPOSITION;

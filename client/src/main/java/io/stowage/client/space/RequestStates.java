@@ -16,27 +16,28 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of an extent manager's request, from its sending to its end. The {@link RequestTable} remembers the states; only this class
- * changes them, but for {@link DeltaSender}, which puts its own messages in flight.
+ * The state machine of an extent manager's requests, from sending to completion. The {@link RequestTable} stores the
+ * states. Only this class changes them, except that {@link DeltaSender} adds its own messages.
  *
  * <pre>
- *  from             event                                    method           to          the listener hears
- *                   the session takes the frame              send             IN_FLIGHT
- *  IN_FLIGHT        a reply that grants nothing              onReply          ended       onRefused, or onFreed
- *  IN_FLIGHT        a grant, and ACCEPT or ABANDON           onGranted        ended       onReserved, or
- *  IN_FLIGHT        a grant, and DEFER                       onGranted        HELD          onRepositionReserved,
- *  IN_FLIGHT        a grant, and RETRY                       onGranted        IN_FLIGHT     and answers so
- *  HELD             the application decides on a part        commit, abandon  HELD
- *  HELD             it has decided on all                    settle           ended
- *  IN_FLIGHT, LOST  another leader; a reservation            onLeaderChange   LOST
- *  IN_FLIGHT        another leader; any other request        onLeaderChange   ended       onUnknown
- *  LOST             the new leader takes the frame           repeat           IN_FLIGHT
- *  IN_FLIGHT, LOST  the deadline                             endExpired       ended       onUnknown
- *  IN_FLIGHT, LOST  the session is lost                      onDisconnected   ended       onUnknown
+ *  From             Event                                Method           To         Listener callback
+ *                   the session accepts the frame        send             IN_FLIGHT
+ *  IN_FLIGHT        a reply that grants nothing          onReply          ended      onRefused or onFreed
+ *  IN_FLIGHT        a grant, and ACCEPT or ABANDON       onGranted        ended      onReserved or
+ *  IN_FLIGHT        a grant, and DEFER                   onGranted        HELD         onRepositionReserved,
+ *  IN_FLIGHT        a grant, and RETRY                   onGranted        IN_FLIGHT    which returns the action
+ *  HELD             the application decides on a part    commit, abandon  HELD
+ *  HELD             it has decided on all parts          settle           ended
+ *  IN_FLIGHT, LOST  leader change, for a reservation     onLeaderChange   LOST
+ *  IN_FLIGHT        leader change, for other requests    onLeaderChange   ended      onUnknown
+ *  LOST             resent to the new leader             repeat           IN_FLIGHT
+ *  IN_FLIGHT, LOST  timeout                              endExpired       ended      onUnknown
+ *  IN_FLIGHT, LOST  the session is lost                  onDisconnected   ended      onUnknown
  * </pre>
  *
- * The listener hears only of what the application asked for: {@link DeltaSender} and the {@link RepositionQueue} are told of their own requests, and nobody
- * of a {@link RequestKind#SILENT_FREE}. A reply in any other state is dropped ({@link #awaits}).
+ * The listener is called only for the application's own requests. {@link DeltaSender} and the {@link RepositionQueue}
+ * receive the results of theirs, and the result of a {@link RequestKind#SILENT_FREE} is not passed on. A reply in any
+ * state but IN_FLIGHT is dropped; see {@link #awaits}.
  */
 final class RequestStates {
     private final ExtentSettings settings;
@@ -89,7 +90,7 @@ final class RequestStates {
         return queue;
     }
 
-    /** Where frames go from now on; null without a session. */
+    /** Sets the destination of outgoing frames; null while there is no session. */
     void sink(final @Nullable FrameSink newSink) {
         sink = newSink;
     }
@@ -116,7 +117,10 @@ final class RequestStates {
         return code;
     }
 
-    /** What a request of so many items returns that cannot be sent now; 0 if it can. */
+    /**
+     * Returns 0 if a request with this many items can be sent now, and otherwise the {@link OfferCode} that explains
+     * why not.
+     */
     long refusal(final int items) {
         if (sink == null || connector.state() != ExtentState.READY) {
             return connector.codeWhileNotReady();
@@ -133,7 +137,7 @@ final class RequestStates {
         return requests.isFull() ? OfferCode.TOO_MANY_IN_FLIGHT : 0;
     }
 
-    /** The longest frame that can be sent now; 0 without a session. */
+    /** Returns the session's maximum frame length in bytes, or 0 without a session. */
     int maxFrameLength() {
         final FrameSink out = sink;
         return out == null ? 0 : out.maxFrameLength();
@@ -166,7 +170,10 @@ final class RequestStates {
         return correlationId;
     }
 
-    /** Sends what was lost with a leader again, under the version of now, as far as the session takes it; returns how many were taken. */
+    /**
+     * Resends the reservations that were lost in a leader change, under the current space version, until the session
+     * refuses one. Returns the number sent.
+     */
     int repeat(final FrameSink out, final long nowNs) {
         final long version = ledger.version();
         int sent = 0;
@@ -193,7 +200,10 @@ final class RequestStates {
     // Replies
     // ----------------------------------------------------------------------------------------------------
 
-    /** Whether an answer from a position of the log is the one that a request in flight waits for. */
+    /**
+     * Returns whether a request in flight is waiting for this reply. The log position rules out a late reply to an
+     * attempt from before a leader change.
+     */
     boolean awaits(final long correlationId, final long position) {
         final int slot = requests.find(correlationId);
         return slot != RequestTable.NONE
@@ -202,12 +212,15 @@ final class RequestStates {
                 && position >= requests.leastPosition(slot);
     }
 
-    /** The same of a kind. */
+    /** Returns whether a request of the given kind is in flight and waiting for this reply. */
     boolean awaits(final long correlationId, final long position, final RequestKind kind) {
         return awaits(correlationId, position) && requests.kind(requests.find(correlationId)) == kind;
     }
 
-    /** Takes a reply that grants nothing. */
+    /**
+     * Ends a request whose reply grants nothing (a refusal, or the confirmation of a release or delta), and notifies
+     * its sender.
+     */
     void onReply(
             final long correlationId,
             final ResultCode result,
@@ -229,7 +242,10 @@ final class RequestStates {
         }
     }
 
-    /** Takes a reply with locations; false if the listener wants it again later. */
+    /**
+     * Passes an allocation reply to the listener and applies its decision. Returns false if the listener wants the
+     * reply delivered again later.
+     */
     boolean onGranted(final long correlationId, final ReserveForAllocationReplyDecoder reply, final long nowNs) {
         final int slot = requests.find(correlationId);
         final ReserveAction action = listener.onReserved(correlationId, requests.version(slot), reply.sbeRewind());
@@ -241,7 +257,10 @@ final class RequestStates {
         return true;
     }
 
-    /** Takes a reply with destinations; false if the listener wants it again later. What the queue asked for is always accepted. */
+    /**
+     * Passes a reposition reply to the listener and applies its decision; replies to the queue's requests are always
+     * accepted. Returns false if the listener wants the reply delivered again later.
+     */
     boolean onGranted(final long correlationId, final ReserveForRepositionReplyDecoder reply, final long nowNs) {
         final int slot = requests.find(correlationId);
         final long version = requests.version(slot);
@@ -323,7 +342,7 @@ final class RequestStates {
     // No reply
     // ----------------------------------------------------------------------------------------------------
 
-    /** Ends the requests whose time is over; returns how many. */
+    /** Ends the requests that have timed out with an unknown outcome, and returns their number. */
     int endExpired(final long nowNs) {
         int ended = 0;
         for (int slot = requests.oldestInFlight();
@@ -346,8 +365,8 @@ final class RequestStates {
     }
 
     /**
-     * Another leader does not know what was in flight: what may be sent again waits for that until a deadline, the rest ends with an
-     * unknown outcome. Returns whether anything may have been reserved.
+     * Handles a leader change. Reservations in flight wait to be resent, with a new deadline; other requests end with
+     * an unknown outcome. Returns whether anything may have been reserved.
      */
     boolean onLeaderChange(final long nowNs) {
         final long deadlineNs = nowNs + settings.requestTimeoutNs();
@@ -382,7 +401,10 @@ final class RequestStates {
         }
     }
 
-    /** What was granted and never heard of holds slots. */
+    /**
+     * Schedules a cleanup after the reply to a reposition request was lost, because the server may hold slots for
+     * copies that will never run.
+     */
     private void loseGrants(final RequestKind kind) {
         if (kind == RequestKind.REPOSITION) {
             running.lost();

@@ -6,11 +6,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * Requests that have not ended, by correlation id, in the order in which they were sent. {@link RequestStates} says what changes their states.
+ * Stores the outstanding requests, by correlation id and in the order of sending. {@link RequestStates} defines their
+ * state transitions.
  *
- * <p>A request is in flight until its reply or its deadline, or held while the application has not said what became of the
- * locations of its reply. One that was lost with a leader stays among those in flight. All requests have the same timeout, so that the oldest in flight has the earliest deadline. Fixed
- * in size, allocates nothing after construction.
+ * <p>A request is <em>in flight</em> until its reply or timeout, or <em>held</em> while the application defers its
+ * decision about the reply. One that was lost in a leader change stays in the in-flight list. All requests have the
+ * same timeout, so the oldest in flight has the earliest deadline. The table has a fixed size, and allocates only to
+ * grow its copies of frames.
  */
 final class RequestTable {
     static final int NONE = -1;
@@ -18,10 +20,13 @@ final class RequestTable {
     private static final byte IN_FLIGHT = 1;
     private static final byte HELD = 2;
 
-    /** In flight again as soon as the next leader takes it. */
+    /** The state of a request that is waiting to be resent to a new leader. */
     private static final byte LOST = 3;
 
-    /** Of a request that is lost: above all others, for no report need wait for what a dead leader granted. */
+    /**
+     * The version of a lost request. It is above all real versions, because no report needs to wait for a former
+     * leader's reply.
+     */
     private static final long NO_VERSION = Long.MAX_VALUE;
 
     private static final byte[] NO_FRAME = {};
@@ -54,7 +59,7 @@ final class RequestTable {
         this.maxRequests = maxRequests;
         this.maxItems = maxItems;
         final int capacity = Math.addExact(maxRequests, maxDeltas);
-        // Four times the entries: the map never grows, and its array is never more than a third full.
+        // Sized at four times the maximum number of entries, so that the map never grows and stays sparse.
         slots = new Long2LongHashMap(Math.max(8, capacity * 4), 0.55f, NONE);
         correlationIds = new long[capacity];
         versions = new long[capacity];
@@ -73,17 +78,17 @@ final class RequestTable {
         Arrays.setAll(next, slot -> slot + 1 == capacity ? NONE : slot + 1);
     }
 
-    /** Whether there is no room for another request; deltas have room of their own. */
+    /** Returns whether the limit on outstanding requests is reached. Deltas have a separate limit. */
     boolean isFull() {
         return size - deltas == maxRequests;
     }
 
-    /** Requests in flight or held, without deltas. */
+    /** Returns the number of requests in flight or held, excluding deltas. */
     int requests() {
         return size - deltas;
     }
 
-    /** Deltas in flight. */
+    /** Returns the number of deltas in flight. */
     int deltas() {
         return deltas;
     }
@@ -96,7 +101,9 @@ final class RequestTable {
         return maxItems;
     }
 
-    /** Takes a slot for a request that was just sent; the table is not full. */
+    /**
+     * Adds a request that was just sent, and returns its slot (its index in this table). The table must not be full.
+     */
     int issue(final RequestKind kind, final long correlationId, final long version, final long deadlineNs) {
         final int slot = freeHead;
         freeHead = next[slot];
@@ -125,7 +132,7 @@ final class RequestTable {
         flightTail = slot;
     }
 
-    /** Keeps the frame of a request, to send it again; takes memory only where it is longer than any before in this slot. */
+    /** Stores a copy of a request's frame for resending. Allocates only if the slot's buffer is too small. */
     void keep(final int slot, final DirectBuffer frame, final int length) {
         if (frames[slot].length < length) {
             frames[slot] = new byte[BitUtil.findNextPositivePowerOfTwo(length)];
@@ -142,7 +149,7 @@ final class RequestTable {
         return frameLengths[slot];
     }
 
-    /** The leader that took a request is gone, and its answer with it: the request waits to be sent again. */
+    /** Marks a request as lost in a leader change, so that it waits to be resent. */
     void lose(final int slot, final long deadlineNs) {
         states[slot] = LOST;
         versions[slot] = NO_VERSION;
@@ -153,12 +160,18 @@ final class RequestTable {
         return states[slot] == LOST;
     }
 
-    /** The oldest request that waits to be sent again, or {@link #NONE}: what was sent since stands behind all of them. */
+    /**
+     * Returns the slot of the oldest request that is waiting to be resent, or {@link #NONE}. Lost requests are always
+     * at the head of the list.
+     */
     int oldestLost() {
         return flightHead != NONE && isLost(flightHead) ? flightHead : NONE;
     }
 
-    /** A lost request was sent again: the answer to the first try may still arrive, and is told by its place in the log. */
+    /**
+     * Marks a lost request as resent. A late reply to its first attempt is recognised by a log position below
+     * {@code leastPosition}.
+     */
     void reissue(final int slot, final long version, final long deadlineNs, final long leastPosition) {
         unlink(slot);
         states[slot] = IN_FLIGHT;
@@ -168,12 +181,12 @@ final class RequestTable {
         putLast(slot);
     }
 
-    /** Position of the log before which no answer to a request is the one that it waits for. */
+    /** Returns the lowest log position that a valid reply to this request can have. */
     long leastPosition(final int slot) {
         return leastPositions[slot];
     }
 
-    /** The slot of a request in flight or held, or {@link #NONE}. */
+    /** Returns the slot of a request that is in flight or held, or {@link #NONE}. */
     int find(final long correlationId) {
         return (int) slots.get(correlationId);
     }
@@ -210,7 +223,10 @@ final class RequestTable {
         return deadlinesNs[slot];
     }
 
-    /** The reply came, but the application decides later: no deadline from now on. */
+    /**
+     * Marks a request as held: its reply has arrived, but the application has deferred its decision. A held request
+     * does not time out.
+     */
     void hold(final int slot) {
         unlink(slot);
         states[slot] = HELD;
@@ -235,12 +251,12 @@ final class RequestTable {
         freeHead = slot;
     }
 
-    /** The oldest request in flight, or {@link #NONE}. */
+    /** Returns the slot of the oldest request in flight, or {@link #NONE}. */
     int oldestInFlight() {
         return flightHead;
     }
 
-    /** The request in flight that was sent after another, or {@link #NONE}. */
+    /** Returns the slot of the next newer request in flight, or {@link #NONE}. */
     int nextInFlight(final int slot) {
         return next[slot];
     }
@@ -250,14 +266,17 @@ final class RequestTable {
     }
 
     /**
-     * Whether a request with a lower version has not ended. Deltas do not count: the server takes them before a report that is
-     * sent after them, and what they did is in that report anyway.
+     * Returns whether any request with a lower space version is outstanding. Deltas do not count: the server applies
+     * them before a later report, which includes their changes anyway.
      */
     boolean anyBelow(final long version) {
         return anyBelow(flightHead, version) || anyBelow(heldHead, version);
     }
 
-    /** Space given back may carry a lower version than a reservation sent before it, so the order says nothing. */
+    /**
+     * Scans a whole list for a request with a lower version. The list is not sorted by version, because a release may
+     * have a lower one than an earlier reservation.
+     */
     private boolean anyBelow(final int head, final long version) {
         for (int slot = head; slot != NONE; slot = next[slot]) {
             if (versions[slot] < version && kinds[slot] != RequestKind.DELTA) {

@@ -1,25 +1,32 @@
 package io.stowage.client.space;
 
-/** What an application does with the locations of a reply. */
+/** The application's decision about the locations that a reply grants. */
 public enum ReserveAction {
-    /** All locations granted are in the tables: the ledger takes them under the version of the request. */
+    /**
+     * The application has stored all granted locations in its extent table. They are added to the ledger under the
+     * request's space version.
+     */
     ACCEPT,
 
-    /** None is or will be in the tables: they are given back at once, as far as the channel takes it, else by the next report. */
+    /**
+     * The application will use none of the locations. They are released immediately or, if that cannot be sent, by the
+     * next report.
+     */
     ABANDON,
 
     /**
-     * The application decides later, location by location, with {@code commit}, {@code abandon} and at last {@code settle}.
-     * Until then the version has not ended, so that no report is sent.
+     * The application decides later, by calling {@code commit} or {@code abandon} for each location and finally
+     * {@code settle}. Until then, the request is outstanding and delays the next space report.
      */
     DEFER,
 
-    /** Not now: the same reply comes again with a later poll, and nothing behind it comes before. */
+    /** The application cannot handle the reply now. A later poll delivers it again, before any subsequent frame. */
     RETRY,
 
     /**
-     * All locations granted are kept in stock for future extents: the ledger takes them as prefetched, until {@link ExtentLedger#usePrefetched} or
-     * {@link ExtentLedger#dropPrefetched}. Only for allocations, and only from feature level 4 on; see {@link ExtentProtocol#queryPrefetch}.
+     * The application keeps all granted locations for future extents. The ledger counts them as prefetched until
+     * {@link ExtentLedger#usePrefetched} or {@link ExtentLedger#dropPrefetched}. Only for allocations, and needs
+     * feature level 4; see {@link ExtentProtocol#queryPrefetch}.
      */
     PREFETCH
 }

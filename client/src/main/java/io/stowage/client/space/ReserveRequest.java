@@ -9,33 +9,34 @@ import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Builds a {@code ReserveForAllocation} of many items, to be sent as often as wanted.
+ * Builds a {@code ReserveForAllocation} request with several items. Each setter applies to the item added last, and the
+ * request can be sent repeatedly.
  *
  * <pre>{@code
  * request.clear()
  *     .item(SpaceClass.of(CAPACITY, THICK, NORMAL), Purpose.NEW, 4096).replicas(3)
  *     .item(SpaceClass.of(CAPACITY, THIN, NORMAL), Purpose.TEMPORARY, 1).replicas(1).exclude(7).existing(2);
- * final long correlationId = client.reserve(request);
+ * final long correlationId = client.reserveForAllocation(request);
  * }</pre>
  *
- * <p>Reusable; allocates only when a request is longer than any before. Not thread-safe.
+ * <p>Reusable; allocates only to grow its buffer. Not thread-safe.
  */
 public final class ReserveRequest extends ItemizedRequest {
     private final ReserveForAllocationWriter writer = new ReserveForAllocationWriter();
-    /** Takes what is told where there is no item that it could concern. */
+    /** A dummy item that is never sent. It absorbs setter calls made while there is no current item. */
     private final ItemsEncoder nobody = nobody();
 
     private ItemsEncoder item = nobody;
 
-    /** An empty request. */
+    /** Creates an empty request. */
     public ReserveRequest() {
         writer.wrap(buffer, 0);
     }
 
     /**
-     * Starts over.
+     * Removes all items, so that the request can be reused.
      *
-     * @return this.
+     * @return this request.
      */
     public ReserveRequest clear() {
         writer.wrap(buffer, 0);
@@ -45,12 +46,13 @@ public final class ReserveRequest extends ItemizedRequest {
     }
 
     /**
-     * Adds an item: 3 replicas of the extent size, in the default pool, unless told otherwise by the calls that follow.
+     * Adds an item that requests identical extents. By default, they have the standard size and 3 replicas, and are
+     * placed in the default pool.
      *
-     * @param spaceClass   number of {@link SpaceClass}.
-     * @param whatFor      the purpose.
-     * @param extentCount  how many extents.
-     * @return this.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param whatFor what the space is for.
+     * @param extentCount the number of extents.
+     * @return this request.
      */
     public ReserveRequest item(final int spaceClass, final Purpose whatFor, final long extentCount) {
         count(spaceClass);
@@ -59,31 +61,31 @@ public final class ReserveRequest extends ItemizedRequest {
     }
 
     /**
-     * The item is replicated.
+     * Specifies that the current item's extents are replicated.
      *
-     * @param count replicas an extent.
-     * @return this.
+     * @param count the number of replicas per extent.
+     * @return this request.
      */
     public ReserveRequest replicas(final int count) {
         return resiliency(count, 0, 0);
     }
 
     /**
-     * The item is erasure coded.
+     * Specifies that the current item's extents are erasure coded.
      *
-     * @param data   shards with data, k.
-     * @param parity shards with parity, m.
-     * @return this.
+     * @param data the number of data shards, k.
+     * @param parity the number of parity shards, m.
+     * @return this request.
      */
     public ReserveRequest erasureCode(final int data, final int parity) {
         return resiliency(0, data, parity);
     }
 
     /**
-     * Nominal size of a segment.
+     * Sets the nominal size of each segment of the current item.
      *
-     * @param bytes 0: by extent size and resiliency.
-     * @return this.
+     * @param bytes the size, or 0 to derive it from the extent size and the erasure code, if any.
+     * @return this request.
      */
     public ReserveRequest segmentBytes(final long bytes) {
         item.segmentBytes(bytes);
@@ -91,10 +93,10 @@ public final class ReserveRequest extends ItemizedRequest {
     }
 
     /**
-     * A chunk for the first segment, if its load and the spread allow.
+     * Sets the preferred chunk for the first segment, which is used if its usage and the spread allow.
      *
-     * @param chunk id; 0: none.
-     * @return this.
+     * @param chunk the chunk id, or 0 for none.
+     * @return this request.
      */
     public ReserveRequest prefer(final int chunk) {
         item.prefer(chunk);
@@ -102,10 +104,10 @@ public final class ReserveRequest extends ItemizedRequest {
     }
 
     /**
-     * A zone for the majority of the segments, or one of two.
+     * Sets the zone that should hold the majority of each extent's segments, or one segment if the extent has only two.
      *
-     * @param zone domain id; 0: none.
-     * @return this.
+     * @param zone the zone's domain id, or 0 for none.
+     * @return this request.
      */
     public ReserveRequest preferZone(final int zone) {
         item.preferZone(zone);
@@ -113,11 +115,11 @@ public final class ReserveRequest extends ItemizedRequest {
     }
 
     /**
-     * The node where the extent's volume is attached. Its emptiest chunk gets the first segment, if its load and the spread allow, and unless a chunk is
-     * {@link #prefer preferred}. Not read below feature level 4.
+     * Sets the node where the extent's volume is attached. Unless a chunk is {@link #prefer preferred}, the node's
+     * emptiest chunk gets the first segment, if its usage and the spread allow. Ignored below feature level 4.
      *
-     * @param node id; 0: none.
-     * @return this.
+     * @param node the node id, or 0 for none.
+     * @return this request.
      */
     public ReserveRequest localNode(final int node) {
         item.localNode(node);
@@ -125,10 +127,10 @@ public final class ReserveRequest extends ItemizedRequest {
     }
 
     /**
-     * The pool to allocate in.
+     * Sets the pool in which to allocate.
      *
-     * @param id pool id; 0: the default pool.
-     * @return this.
+     * @param id the pool id, or 0 for the default pool.
+     * @return this request.
      */
     public ReserveRequest pool(final int id) {
         item.pool(id);
@@ -136,10 +138,10 @@ public final class ReserveRequest extends ItemizedRequest {
     }
 
     /**
-     * Whether to grant what fits instead of refusing the item.
+     * Sets whether the server may grant fewer extents than requested, instead of refusing the whole item.
      *
-     * @param wanted true for a partial result.
-     * @return this.
+     * @param wanted true to allow a partial result; false by default.
+     * @return this request.
      */
     public ReserveRequest partial(final boolean wanted) {
         item.partial(wanted ? BooleanType.TRUE : BooleanType.FALSE);
@@ -147,11 +149,11 @@ public final class ReserveRequest extends ItemizedRequest {
     }
 
     /**
-     * Whether to refuse rather than put two segments of an extent into one zone while the pool has a zone without one; the same for
-     * racks, then bricks.
+     * Sets whether the server must refuse the item rather than put two segments of an extent into one zone while
+     * another zone of the pool has none. The same rule applies to racks, and then to bricks.
      *
-     * @param strict true to refuse.
-     * @return this.
+     * @param strict true to refuse; false by default.
+     * @return this request.
      */
     public ReserveRequest strictSpread(final boolean strict) {
         item.strictSpread(strict ? BooleanType.TRUE : BooleanType.FALSE);
@@ -159,10 +161,10 @@ public final class ReserveRequest extends ItemizedRequest {
     }
 
     /**
-     * A chunk not to be used; call it once for each.
+     * Adds a chunk that the current item must not use.
      *
-     * @param chunk id.
-     * @return this.
+     * @param chunk the chunk id.
+     * @return this request.
      */
     public ReserveRequest exclude(final int chunk) {
         writer.exclude(chunk);
@@ -170,10 +172,11 @@ public final class ReserveRequest extends ItemizedRequest {
     }
 
     /**
-     * A chunk that holds a segment of the extent already; call it once for each.
+     * Adds a chunk that already holds a segment of the extent, so that the new segments are spread away from it. Call
+     * it once for each such chunk.
      *
-     * @param chunk id.
-     * @return this.
+     * @param chunk the chunk id.
+     * @return this request.
      */
     public ReserveRequest existing(final int chunk) {
         writer.existing(chunk);
@@ -181,12 +184,13 @@ public final class ReserveRequest extends ItemizedRequest {
     }
 
     /**
-     * Completes the frame under a header; the items stay as they are and may be sent again.
+     * Completes the frame by writing its header and space version. The items are unchanged, so it can be called again
+     * for a retry.
      *
-     * @param identity      of the sender.
-     * @param correlationId of this try.
-     * @param version       space version.
-     * @return length of the frame, bytes.
+     * @param identity the sender's identity.
+     * @param correlationId the id of this attempt.
+     * @param version the space version.
+     * @return the length of the frame in bytes.
      */
     @Override
     public int finish(final CommandIdentity identity, final long correlationId, final long version) {
@@ -196,12 +200,12 @@ public final class ReserveRequest extends ItemizedRequest {
     /**
      * Completes the frame on behalf of an extent manager, as an operator may.
      *
-     * @param identity      of the sender.
-     * @param correlationId of this try.
-     * @param version       space version.
-     * @param em            extent manager id.
-     * @param incarnation   of the extent manager.
-     * @return length of the frame, bytes.
+     * @param identity the sender's identity.
+     * @param correlationId the id of this attempt.
+     * @param version the space version.
+     * @param em the extent manager's id.
+     * @param incarnation the extent manager's incarnation.
+     * @return the length of the frame in bytes.
      */
     public int finish(
             final CommandIdentity identity,

@@ -1,17 +1,17 @@
 package io.stowage.client.space;
 
-/** Takes the rows of a ledger one by one. */
+/** A callback for iterating over the rows of a ledger. */
 @FunctionalInterface
 public interface RowConsumer {
     /**
-     * One row.
+     * Receives the totals of one chunk and space class.
      *
-     * @param chunk      id.
-     * @param spaceClass number of {@link SpaceClass}.
-     * @param segments   count.
-     * @param bytes      nominal bytes of the segments.
-     * @param rxSegments reposition destinations.
-     * @param rxBytes    nominal bytes of the reposition destinations.
+     * @param chunk the chunk id.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segments the number of stored segments.
+     * @param bytes their total nominal size.
+     * @param rxSegments the number of incoming copies (reserved reposition destinations).
+     * @param rxBytes their total nominal size.
      */
     void accept(int chunk, int spaceClass, long segments, long bytes, long rxSegments, long rxBytes);
 }

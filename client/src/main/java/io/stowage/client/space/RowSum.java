@@ -1,6 +1,6 @@
 package io.stowage.client.space;
 
-/** Adds up one row over several tables, and says whether something can be taken from the sum. Reusable. */
+/** Sums one row over several ledger tables, and checks whether an amount can be subtracted from the sum. Reusable. */
 final class RowSum {
     private long segments;
     private long bytes;
@@ -38,7 +38,10 @@ final class RowSum {
         return rxSegments;
     }
 
-    /** Whether taking the given away leaves neither a negative count nor bytes without segments; negative: growth. */
+    /**
+     * Throws if subtracting the given amounts would leave a negative total, bytes without segments, or segments without
+     * bytes. Negative amounts are additions.
+     */
     void requireLeft(
             final long key,
             final long asOf,

@@ -14,13 +14,15 @@ import org.agrona.collections.LongArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repositions that hold slots, by the numbers that the server gave them, and the news that they have ended: told until the server has answered, for saying it
- * twice does no harm.
+ * Tracks the running copies by their server-assigned numbers, and reports their ends so that the server frees their
+ * slots. {@code EndRepositions} is idempotent, so it is resent until answered.
  *
- * <p>Where a reply was lost, or an earlier incarnation left something, the server counts repositions that nobody runs. Once a report has taken effect whose version
- * is above theirs, none of them can begin any more, and the server is told that all have ended but those that are known here.
+ * <p>After a lost reply or a restart, the server may count copies that are not running. Once a report with a higher
+ * version has been applied, none of them can start any more, and this class reports all numbers except the known ones
+ * as ended.
  *
- * <p>A server that counts none gives no numbers. What it grants gets one of here, below 0, of which the server hears nothing.
+ * <p>An older server that does not track slots assigns no numbers. Its copies get negative local numbers, which are
+ * never sent.
  */
 final class RunningRepositions {
     private static final long NONE = 0;
@@ -32,7 +34,7 @@ final class RunningRepositions {
             + EndRepositionsEncoder.EndedEncoder.sbeHeaderSize();
     private static final int ENTRY_LENGTH = EndRepositionsEncoder.EndedEncoder.sbeBlockLength();
 
-    /** What the tables hold of a reposition. */
+    /** The number and reserved destination of one running copy. */
     static final class Running {
         private long number;
         private long version;
@@ -82,24 +84,27 @@ final class RunningRepositions {
     private final EndRepositionsEncoder message = new EndRepositionsEncoder();
     private final Long2ObjectHashMap<Running> running = new Long2ObjectHashMap<>();
 
-    /** Those that ended, to be used again. */
+    /** Entries of ended copies, kept for reuse. */
     private final ArrayDeque<Running> spare = new ArrayDeque<>();
 
-    /** What is to be told, the oldest first: the lowest number that ended, the highest, and the space version below which; 0: whatever the version. */
+    /**
+     * The queue of ended copies to report, oldest first. Each entry is three values: the first and last number of a
+     * range, and a space version. Only copies reserved below that version have ended; 0 means any version.
+     */
     private final LongArrayList news = new LongArrayList();
 
     private final LongArrayList alike = new LongArrayList();
 
-    /** How many of them hold slots at the server. */
+    /** The number of running copies that hold slots on the server. */
     private int counted;
 
-    /** The newest number that was given here. */
+    /** The lowest, and thus most recent, locally assigned number. */
     private long lastOwn;
 
-    /** Where the news begin: what stands before was heard. */
+    /** The index of the first entry in {@code news} that the server has not acknowledged. */
     private int heard;
 
-    /** A report of this version settles what the server may count and nobody knows; 0: it counts nothing of the kind. */
+    /** The report version after which orphaned copies on the server can be ended; 0 if none are suspected. */
     private long settledBy;
 
     private long awaitedCorrelationId = NONE;
@@ -122,14 +127,14 @@ final class RunningRepositions {
         return counted;
     }
 
-    /** Gives a number to a reposition that the server gave none. */
+    /** Adds a copy to which the server assigned no number, and returns its negative local number. */
     long addOwn(final long version, final int chunk, final int spaceClass, final long segmentBytes) {
         final long number = lastOwn - 1;
         add(number, version, chunk, spaceClass, segmentBytes);
         return number;
     }
 
-    /** What has no number holds no slots: it was granted by a server that counts none. */
+    /** Starts tracking a running copy. One without a number is ignored: its server does not track slots. */
     void add(final long number, final long version, final int chunk, final int spaceClass, final long segmentBytes) {
         if (number != NONE && number != NOT_GIVEN) {
             final Running added = spare.isEmpty() ? new Running() : spare.remove();
@@ -147,7 +152,10 @@ final class RunningRepositions {
         }
     }
 
-    /** A reposition ended; null where none of this number ran. What is returned is valid until another one begins. */
+    /**
+     * Ends a copy and queues the report of its end. Returns its entry, which is valid until the next copy is added, or
+     * null if the number is not running.
+     */
     @Nullable
     Running end(final long number) {
         final Running found = running.remove(number);
@@ -162,8 +170,8 @@ final class RunningRepositions {
     }
 
     /**
-     * One ended that is told by its destination. Which of several that are alike it was is not known, nor which chunks it read: so they end when all of them
-     * have.
+     * Ends a copy that is identified only by its destination. Several matching copies cannot be distinguished, and may
+     * hold slots at different sources, so their ends are reported only once all of them have ended.
      */
     void endLike(final long version, final int chunk, final int spaceClass, final long segmentBytes) {
         Running ended = null;
@@ -191,7 +199,9 @@ final class RunningRepositions {
         }
     }
 
-    /** Tells the application, once for each and the oldest first, to stop those up to a number. */
+    /**
+     * Notifies the listener that all copies with a number up to {@code last} must stop, oldest first and once for each.
+     */
     void stopUpTo(final long last, final ExtentListener listener) {
         for (final long number : countedNumbers()) {
             // The listener may have ended it meanwhile.
@@ -211,29 +221,41 @@ final class RunningRepositions {
                 .toArray();
     }
 
-    /** A session opened, and the server told how many it counts; what ended a moment ago may be among them. */
+    /**
+     * Schedules a cleanup if, at the start of a session, the server counts more running copies than this client. The
+     * surplus may just be copies that ended recently.
+     */
     void onConnected(final long there) {
         if (there != NOT_COUNTED && there > counted) {
             lost();
         }
     }
 
-    /** A beat leaves, whose answer tells how many the server counts then. */
+    /**
+     * Records, as a heartbeat is sent, whether the count of running copies in its reply will be comparable with the
+     * local one.
+     */
     void beforeBeat() {
         isComparable = heard == news.size();
     }
 
-    /** The answer to the beat: where nothing has changed meanwhile, the server counts the same, unless a request reached it twice. */
+    /**
+     * Schedules a cleanup if a heartbeat reply counts more running copies than this client, although nothing changed
+     * meanwhile. That happens if a request reached the server twice.
+     */
     void onBeat(final long there) {
         if (isComparable && there != NOT_COUNTED && there > counted) {
             lost();
         }
     }
 
-    /** A reply was lost: the server may count what nobody knows, until the next version is reported. */
+    /**
+     * Schedules a space report, after which any copies that only the server counts are ended. Needed after a lost
+     * reply, for example.
+     */
     void lost() {
         if (settledBy == 0) {
-            // What is lost after this is found by the beats that follow.
+            // Copies that are orphaned after this are detected by later heartbeats.
             settledBy = ledger.version() + 1;
             report.want();
         }
@@ -247,7 +269,10 @@ final class RunningRepositions {
         return awaitedCorrelationId != NONE && awaitedCorrelationId == correlationId;
     }
 
-    /** Whatever the answer is: a server that refuses it counts no slots. */
+    /**
+     * Marks the sent entries as acknowledged. The result is irrelevant, because a server that refuses the message does
+     * not track slots.
+     */
     void onReply() {
         awaitedCorrelationId = NONE;
         heard += underWay * FIELDS;
@@ -268,7 +293,10 @@ final class RunningRepositions {
         return heard == news.size() ? 0 : send(out, nowNs);
     }
 
-    /** All numbers but those that run, from the highest down. */
+    /**
+     * Queues the end of all numbers except those known to be running, as ranges from the highest down, for copies
+     * reserved below the given version.
+     */
     private void endUnknown(final long below) {
         final long[] known = countedNumbers();
         long last = Long.MAX_VALUE;
@@ -292,7 +320,7 @@ final class RunningRepositions {
         isComparable = false;
     }
 
-    /** Sends what may stand in one message: what is told below the same version. */
+    /** Sends the oldest queued ranges that have the same version limit and fit into one message. */
     private int send(final FrameSink out, final long nowNs) {
         final int most = Math.clamp((out.maxFrameLength() - OVERHEAD) / ENTRY_LENGTH, 1, settings.maxRowsPerMessage());
         final long below = news.getLong(heard + 2);

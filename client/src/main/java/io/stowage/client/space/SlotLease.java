@@ -4,20 +4,22 @@ import io.stowage.codecs.ConnectEmReplyDecoder;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long an extent manager may use its slots: for the server's session time after it <em>sent</em> the last command that was answered. The server counts from when it
- * took a command, which is later, and waits for the deadline of a copy too. So the application is told to stop before its slots go to others.
+ * Stops an extent manager's copies before the server can reassign their slots. The slots are valid for
+ * {@code EM_SESSION_TIMEOUT_MS} after the last answered command was <em>sent</em>. The server counts from when it
+ * received that command and also waits for {@code COPY_DEADLINE_MS}, so the client's lease expires first.
  *
- * <p>This clock cannot tell what happened before a restart, or while the machine was suspended. For that the server's replies name the repositions that expired.
+ * <p>The local clock does not cover a restart or a suspended machine. For those cases, the server's replies identify
+ * the expired copies.
  */
 final class SlotLease {
-    /** So many beats fit into the session time, at least. */
+    /** The minimum number of heartbeats per session timeout while slots are held. */
     private static final int BEATS = 3;
 
     private final RunningRepositions running;
     private final CommandQuotas quotas;
     private final ExtentListener listener;
 
-    /** 0: the server takes no slots back. */
+    /** The duration of the lease; 0 if the server never reclaims slots. */
     private long timeoutNs;
 
     private long renewedAtNs;
@@ -30,7 +32,10 @@ final class SlotLease {
         this.listener = listener;
     }
 
-    /** A connect or a heartbeat was answered; servers before 0.3 tell neither figure. */
+    /**
+     * Renews the lease after a connect or heartbeat reply, and stops the copies with numbers up to {@code expired}.
+     * Servers before version 0.3 send neither the timeout nor that number.
+     */
     void onReply(final long sentNs, final long sessionTimeoutMs, final long expired) {
         final boolean isTold = sessionTimeoutMs != ConnectEmReplyDecoder.sessionTimeoutMsNullValue();
         renew(sentNs);
@@ -41,7 +46,7 @@ final class SlotLease {
         }
     }
 
-    /** The server took a command that was sent at this time. */
+    /** Renews the lease, because the server has answered a command that was sent at the given time. */
     void renew(final long sentNs) {
         poll(sentNs);
         if (!isInForce || sentNs - renewedAtNs > 0) {
@@ -64,14 +69,17 @@ final class SlotLease {
         return 1;
     }
 
-    /** Whether slots are held and a beat must leave to keep them, however seldom the application wants beats. */
+    /**
+     * Returns whether a heartbeat is needed now to keep the held slots, regardless of the configured heartbeat
+     * interval.
+     */
     boolean isToRenew(final long nowNs) {
         return timeoutNs != 0
                 && nowNs - renewedAtNs >= timeoutNs / BEATS
                 && (running.count() > 0 || quotas.isAnyRunning());
     }
 
-    /** The least time between two such beats. */
+    /** Returns the minimum time between heartbeats that are sent only to renew the lease. */
     long beatIntervalNs() {
         return timeoutNs / BEATS;
     }

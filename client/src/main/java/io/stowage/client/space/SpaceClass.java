@@ -6,32 +6,33 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.SpaceClasses;
 
 /**
- * A space class as one small number: {@code tier << 2 | provision << 1 | priority}, 8 in all.
+ * Encodes a space class, the combination of tier, provision and priority, as a number from 0 to 7:
+ * {@code tier << 2 | provision << 1 | priority}.
  *
- * <p>It is the number that the report checksum uses.
+ * <p>The checksum of a space report uses the same number.
  */
 public final class SpaceClass {
-    /** How many classes there are. */
+    /** The number of space classes. */
     public static final int COUNT = 8;
 
     private SpaceClass() {}
 
     /**
-     * The number of a class.
+     * Returns the number of a space class.
      *
-     * @param tier      of the segments.
-     * @param provision of the segments.
-     * @param priority  of the segments.
-     * @return 0 to 7.
+     * @param tier the storage tier.
+     * @param provision thick or thin.
+     * @param priority normal, or pinned to the PERFORMANCE tier.
+     * @return the number, from 0 to 7.
      */
     public static int of(final Tier tier, final Provision provision, final Priority priority) {
         return SpaceClasses.of(tier, provision, priority);
     }
 
     /**
-     * The tier of a class.
+     * Returns the tier of a space class.
      *
-     * @param spaceClass 0 to 7.
+     * @param spaceClass the class number, from 0 to 7.
      * @return its tier.
      */
     public static Tier tier(final int spaceClass) {
@@ -39,9 +40,9 @@ public final class SpaceClass {
     }
 
     /**
-     * The provision of a class.
+     * Returns whether a space class is thick or thin.
      *
-     * @param spaceClass 0 to 7.
+     * @param spaceClass the class number, from 0 to 7.
      * @return its provision.
      */
     public static Provision provision(final int spaceClass) {
@@ -49,9 +50,9 @@ public final class SpaceClass {
     }
 
     /**
-     * The priority of a class.
+     * Returns the priority of a space class.
      *
-     * @param spaceClass 0 to 7.
+     * @param spaceClass the class number, from 0 to 7.
      * @return its priority.
      */
     public static Priority priority(final int spaceClass) {

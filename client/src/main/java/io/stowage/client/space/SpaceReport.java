@@ -14,9 +14,12 @@ import io.stowage.codecs.wire.SpaceRowsWriter;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Sends full space reports, one at a time: (1) raises the version to {@code x}; (2) waits until every request under a lower
- * version has ended and the queued deltas are sent; (3) folds the ledger and sends it as report {@code x}, in fragments; (4) takes the reply. A report that
- * failed is never sent again as it was: the next one is raised anew, so that its version is above whatever took effect.
+ * Sends full space reports, one at a time. It (1) raises the space version to {@code x}; (2) waits until all requests
+ * with lower versions have ended and the queued deltas are sent; (3) merges those versions into the ledger's base and
+ * sends that in fragments as report {@code x}; and (4) handles the reply.
+ *
+ * <p>A failed report is never resent. The retry raises the version again, so that it is above any report that may have
+ * been applied.
  */
 final class SpaceReport {
     private static final int ROWS_OVERHEAD = MessageHeaderEncoder.ENCODED_LENGTH
@@ -78,32 +81,41 @@ final class SpaceReport {
         return wanted || deltas.needsReport();
     }
 
-    /** Asks for a report as soon as may be; one under way does not count, for it may have been raised too early. */
+    /**
+     * Schedules a report as soon as possible. A report in progress does not satisfy this, because its version may have
+     * been raised before the relevant change.
+     */
     void want() {
         wanted = true;
     }
 
-    /** Whether a report of this client took effect or is on its way, and nothing speaks against it. */
+    /**
+     * Returns whether a report from this client has been applied or is in flight, with no sign that the server's rows
+     * have diverged since.
+     */
     boolean isInForce() {
         return deltas.isInStep();
     }
 
-    /** Version of the last report that is known to have taken effect; 0: none. */
+    /** Returns the version of the last report that is known to have been applied, or 0 if there is none. */
     long acceptedVersion() {
         return acceptedVersion;
     }
 
-    /** A request was sent: the server may hold a reservation that a report would settle. */
+    /**
+     * Records that a request was sent, so that the next periodic report is not skipped: the server may hold a
+     * reservation that only a report clears.
+     */
     void onRequestSent() {
         effects++;
     }
 
-    /** The next version must be above this one. */
+    /** Ensures that the next space version is above the given one. */
     void raiseFloor(final long newFloor) {
         floor = Math.max(floor, newFloor);
     }
 
-    /** The version that the next raise gives. */
+    /** Returns the value to which the space version should be raised next. */
     long nextVersion() {
         return Math.max(ledger.version(), floor) + 1;
     }
@@ -137,7 +149,10 @@ final class SpaceReport {
         };
     }
 
-    /** Takes a reply to one of the fragments. */
+    /**
+     * Handles the reply to a report fragment. Any refusal fails the report; the acceptance of the last fragment
+     * completes it.
+     */
     void onReply(
             final long correlationId,
             final ResultCode result,
@@ -287,7 +302,10 @@ final class SpaceReport {
         listener.onReportFailed(version, result, reason, expected, found);
     }
 
-    /** The report did not take effect, or nobody knows: what the server's rows are is for the next one to say. */
+    /**
+     * Unfreezes the ledger after a report failed or its outcome became unknown, and suspends deltas until the next
+     * report.
+     */
     private void thawIfFolded() {
         if (ledger.isFrozen()) {
             ledger.thaw();

@@ -22,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class SpaceRows {
     private static final int MIN_CAPACITY = 16;
-    /** A row count beyond this would not fit the buffer's index. */
+    /** The largest capacity whose byte offsets still fit into an {@code int}. */
     private static final int MAX_CAPACITY = BitUtil.findNextPositivePowerOfTwo(Integer.MAX_VALUE / LENGTH) >> 1;
 
     private UnsafeBuffer rows;
@@ -46,7 +46,7 @@ final class SpaceRows {
         return (int) key & 7;
     }
 
-    /** Adds to a row, which comes to be if there is none. */
+    /** Adds signed amounts to a row, creating it if necessary. */
     void change(final long key, final long segments, final long bytes, final long rxSegments, final long rxBytes) {
         final int offset = offsetForChange(key);
         add(offset + SEGMENTS_OFFSET, segments);
@@ -55,7 +55,7 @@ final class SpaceRows {
         add(offset + RX_BYTES_OFFSET, rxBytes);
     }
 
-    /** Adds so many segments of one size to a row's stock, and so many to those that it stores. */
+    /** Changes a row's numbers of prefetched and stored segments by signed amounts, and their bytes accordingly. */
     void changePrefetched(final long key, final long prefetched, final long stored, final long segmentBytes) {
         final int offset = offsetForChange(key);
         add(offset + PREFETCHED_SEGMENTS_OFFSET, prefetched);
@@ -80,7 +80,7 @@ final class SpaceRows {
         }
     }
 
-    /** The slot of a row, or -1. */
+    /** Returns the slot of a row, or -1 if there is none. */
     int find(final long key) {
         final int mask = capacity - 1;
         for (int slot = home(key, mask); ; slot = slot + 1 & mask) {

@@ -1,7 +1,7 @@
 package io.stowage.client.space;
 
 /**
- * One row of {@link SpaceRows}, off-heap.
+ * The field offsets of one off-heap row of {@link SpaceRows}.
  *
  * <pre>
  *   0                   1                   2                   3

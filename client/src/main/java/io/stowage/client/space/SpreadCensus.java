@@ -5,11 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The counts over all extents of an index, for one {@link FleetView}. It scans the buckets in slices. A change in a bucket that it has passed is applied to
- * the counts at once, so that they stay exact during the scan and after it.
+ * Counts the extents of an index by fault tolerance, needed moves and effect on stop checks, against one
+ * {@link FleetView}.
+ *
+ * <p>It scans the buckets incrementally. A change in an already scanned bucket is applied to the counts immediately, so
+ * they stay exact during and after the scan.
  */
 final class SpreadCensus {
-    /** The work of one slice, in pairs of segments: 8,192 extents of three. */
+    /** The work budget of one scan step, in pairs of segments: 8,192 extents with three segments each. */
     static final int SLICE = 8_192 * 9;
 
     static final int CHECKS = 8;
@@ -19,7 +22,7 @@ final class SpreadCensus {
         final int pool;
         final int tier;
 
-        /** By level, and by the losses that they survive. */
+        /** The number of extents, by failure domain level and by the number of failures that they survive. */
         final int[][] survival = new int[FleetView.LEVELS][ExtentSpread.MOST_LOSSES + 1];
 
         int extents;
@@ -28,7 +31,7 @@ final class SpreadCensus {
         int local;
         int remote;
 
-        /** By {@link Goal}. */
+        /** The number of extents that are waiting for a move, by {@link Goal}. */
         final int[] waiting = new int[Goal.values().length];
 
         final int[] refused = new int[Goal.values().length];
@@ -63,7 +66,7 @@ final class SpreadCensus {
         Arrays.setAll(answers, _ -> new Answer());
     }
 
-    /** Scans one slice; true once all is scanned. */
+    /** Scans the next slice of buckets, and returns true once all have been scanned. */
     boolean scan() {
         for (int work = 0; work < SLICE && scanned < ExtentIndex.BUCKETS; ) {
             final int bucket = scanned++;
@@ -78,7 +81,7 @@ final class SpreadCensus {
         return scanned == ExtentIndex.BUCKETS;
     }
 
-    /** What judging an extent counts towards a {@link #SLICE}. */
+    /** Returns the cost of evaluating an extent, which counts against the budget {@link #SLICE}. */
     static int cost(final int[] records, final int offset) {
         final int width = Math.max(3, ExtentIndex.width(records, offset));
         return width * width;
@@ -116,7 +119,10 @@ final class SpreadCensus {
         }
     }
 
-    /** Of the extent that was {@link #judge judged} last. Its locality waits for its spread, unless that move was refused. */
+    /**
+     * Returns whether the most recently {@link #judge evaluated} extent needs a move for a goal. A locality move waits
+     * for any spread move, unless that was refused.
+     */
     boolean wantsMove(final Goal goal, final int[] records, final int offset) {
         if (goal == Goal.SPREAD) {
             return extent.bestMove() != ExtentSpread.NO_MOVE;
@@ -154,7 +160,10 @@ final class SpreadCensus {
         return rows.getLast();
     }
 
-    /** Whether the example of an answer has been repaired or deleted, and only a new scan finds another. */
+    /**
+     * Returns whether a stop check still has unreadable extents but its example extent was repaired or deleted, so that
+     * a rescan must find another.
+     */
     boolean lacksExample() {
         for (final Answer answer : answers) {
             if (answer.unreadable > 0 && !answer.hasExample) {
@@ -190,7 +199,10 @@ final class SpreadCensus {
                 : ExtentIndex.isLocalityRefused(records, offset);
     }
 
-    /** Judges an extent by this view; valid until the index changes or the next call. */
+    /**
+     * Evaluates an extent against this census's view. The result is reused, and valid until the next call or index
+     * change.
+     */
     ExtentSpread judge(final int[] records, final int offset) {
         extent.load(records, offset);
         return extent;

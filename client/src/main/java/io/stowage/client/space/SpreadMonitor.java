@@ -9,11 +9,12 @@ import org.agrona.collections.IntHashSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a {@link SpreadCensus} of the application's extents up to date: it follows the chunks, and scans the index again after each change of them. The
- * previous census stays in force, and exact for its own view, until the scan ends.
+ * Keeps a {@link SpreadCensus} of the application's extents up to date: it tracks the chunks, and rescans the index
+ * whenever they change. Until a scan ends, the previous census stays in use, and remains exact for its own view of the
+ * chunks.
  */
 final class SpreadMonitor implements ChunkListing.Listener {
-    /** How often it looks for disks that were verified or put in doubt, while a stop check runs. */
+    /** The interval at which changes to the disks' verification status are checked during a stop check. */
     private static final long VERIFIED_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ExtentIndex index;
@@ -22,7 +23,10 @@ final class SpreadMonitor implements ChunkListing.Listener {
     private final Int2ObjectHashMap<ChunkLocation> chunks = new Int2ObjectHashMap<>();
     private final ChunkFills fills = new ChunkFills();
 
-    /** Of the last complete listing of this session; 0: there is none, or the server is below feature level 4. */
+    /**
+     * The safety version of this session's last complete listing; 0 if there is none, or the server is below feature
+     * level 4.
+     */
     private long safetyVersion;
 
     private long topologyVersion;
@@ -30,7 +34,10 @@ final class SpreadMonitor implements ChunkListing.Listener {
     private @Nullable SpreadCensus complete;
     private @Nullable SpreadCensus scanning;
 
-    /** A scan is abandoned for a newer view only once, or none might end while the chunks keep changing. */
+    /**
+     * Whether the current scan replaced an unfinished one. A scan is restarted only once; otherwise none might finish
+     * while the chunks keep changing.
+     */
     private boolean wasRestarted;
 
     private long verifiedAtNs;
@@ -78,7 +85,9 @@ final class SpreadMonitor implements ChunkListing.Listener {
         isOutdated |= !chunk.equals(chunks.put(chunk.id(), chunk));
     }
 
-    /** The next session may be with a restored server, whose versions mean something else. */
+    /**
+     * Discards the census, because the next session may be with a restored server whose versions are not comparable.
+     */
     void onDisconnected() {
         safetyVersion = 0;
         complete = null;
@@ -122,13 +131,13 @@ final class SpreadMonitor implements ChunkListing.Listener {
         return false;
     }
 
-    /** Null until the first scan of this session has ended. */
+    /** Returns the latest complete census, or null until the session's first scan has ended. */
     @Nullable
     SpreadCensus census() {
         return complete;
     }
 
-    /** Changes whenever the census may have. */
+    /** Returns a counter that increases whenever the census may have changed. */
     long revision() {
         return revision;
     }
@@ -137,7 +146,7 @@ final class SpreadMonitor implements ChunkListing.Listener {
         return fills;
     }
 
-    /** Whether a chunk is on the node to which an extent is attached. */
+    /** Returns whether a chunk is on the node to which an extent is attached. */
     boolean isLocal(final long extent, final int chunkId) {
         final int offset = index.find(extent);
         final ChunkLocation chunk = chunks.get(chunkId);

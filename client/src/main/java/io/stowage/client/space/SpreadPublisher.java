@@ -13,8 +13,11 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Sends the census as {@code ReportSpread}, one at a time. A report that changes what the server may conclude leaves at once: it rests on another version, or a
- * count has become zero or ceased to be. Other changes wait a little, and an unchanged report is repeated so that it stays current.
+ * Sends the spread census to the server as {@code ReportSpread}, with at most one report outstanding.
+ *
+ * <p>A report is sent immediately if it could change the server's decisions: it has a new safety version, or a count
+ * has changed to or from zero. Other changes are sent at most every 2 s, and an unchanged report is repeated every 30 s
+ * so that it does not expire.
  */
 final class SpreadPublisher {
     private static final long CHANGED_NS = TimeUnit.SECONDS.toNanos(2);
@@ -32,7 +35,10 @@ final class SpreadPublisher {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final ReportSpreadEncoder report = new ReportSpreadEncoder();
 
-    /** Of the report that was encoded last: its version, places and checks, and for each count whether it is zero. */
+    /**
+     * A summary of the last encoded report, used to detect significant changes: its version, pools, tiers and checks,
+     * and whether each count is zero.
+     */
     private final LongArrayList outline = new LongArrayList();
 
     private final LongArrayList sentOutline = new LongArrayList();
@@ -163,7 +169,10 @@ final class SpreadPublisher {
                 .pinsRefused(count(backlog.pinsRefused()));
     }
 
-    /** An application that runs its own rebuilds names no pool, so they count in each. */
+    /**
+     * Returns the number of active rebuilds in a row's pool and tier. If the application runs rebuilds outside the
+     * queue, their pool is unknown, so every row reports one.
+     */
     private int rebuilds(final SpreadCensus.Row row) {
         if (heartbeat.needsRecover() && !queue.isAnyMissing()) {
             return 1;

@@ -6,7 +6,10 @@ import io.stowage.codecs.ResultCode;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of the protocol that follow the chunks and report spread. They do nothing until the application asks for them. */
+/**
+ * Groups the parts of the extent protocol that track the chunks and report spread. They are inactive until the
+ * application enables them.
+ */
 final class SpreadReporting {
     private final ChunkListing listing;
     private @Nullable SpreadMonitor monitor;
@@ -30,7 +33,9 @@ final class SpreadReporting {
         return monitor != null;
     }
 
-    /** The session has ended, or the server has to be told again who this extent manager is. */
+    /**
+     * Resets the listing and the spread state, because the session has ended or the extent manager must register again.
+     */
     void onDisconnected() {
         listing.restart();
         if (monitor != null && publisher != null) {

@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the application's sinks and pins wait for in each pool, for the spread report. */
+/** Stores each pool's backlog of extents to sink or pin, as set by the application, for the spread report. */
 final class TieringBacklogs {
     record Backlog(int pool, long sinkBytes, int sinksRefused, int pinsRefused) {
         static Backlog none(final int pool) {
@@ -26,7 +26,7 @@ final class TieringBacklogs {
         return byPool.getOrDefault(pool, Backlog.none(pool));
     }
 
-    /** Those that are not empty. */
+    /** Returns the non-empty backlogs, ordered by pool id. */
     Collection<Backlog> all() {
         return byPool.values();
     }

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The keeper moves what balance asks for, and empties chunks at the pace of their slots. */
+/**
+ * Tests that the keeper performs the balance moves that the server requests, and drains chunks as fast as their slots
+ * allow.
+ */
 class KeeperBalanceTest {
     private static final long PERIOD_MS = 5_000;
     private static final int EXTENTS = 240;
@@ -36,7 +39,7 @@ class KeeperBalanceTest {
         }
     }
 
-    /** Nine disks of 80 segments, and three empty ones: 180 have to move. */
+    /** Fills nine disks with 80 segments each and adds three empty ones, so that 180 segments have to move. */
     private void fillAndAddRack(final ExtentKind kind) {
         store.configure(ConfigKey.BALANCE_PERIOD_MS, PERIOD_MS);
         store.configure(ConfigKey.TOPOLOGY_STABLE_MS, PERIOD_MS);
@@ -110,7 +113,8 @@ class KeeperBalanceTest {
 
         writeUntilEven();
 
-        // A disk measures a thin segment that has left until it is deleted, and may give one more for that.
+        // A moved thin segment counts in its old disk's usage until it is deleted, which may cause one extra move from
+        // that disk.
         assertEvenAndEachMovedOnce(isThin ? 189 : 183);
     }
 
@@ -183,7 +187,10 @@ class KeeperBalanceTest {
         assertThat(store.askedRepositions).isZero();
     }
 
-    /** A shard is read where it stands, so three chunks give 24 at a time; a replica is read anywhere, and twelve chunks have slots for 48. */
+    /**
+     * A shard is read from the draining chunk itself, so three chunks allow 24 concurrent copies. A replica can be read
+     * from any sibling, and twelve chunks have slots for 48.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldDrainManySegmentsAtThePaceOfTheSlots(final boolean isCoded) {

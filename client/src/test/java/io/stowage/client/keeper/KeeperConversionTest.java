@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each kind of conversion, by a changed policy, and with a fault after each of its steps. */
+/** Tests each kind of conversion that a policy change causes, also with a fault after each of its steps. */
 class KeeperConversionTest {
     private static final ExtentKind FAST_THIN = PolicyCluster.fast(Provision.THIN, Priority.NORMAL);
 
@@ -61,7 +61,7 @@ class KeeperConversionTest {
         EXTENT_DELETED
     }
 
-    /** With four nodes, at least two hold both layouts. */
+    /** Creates a cluster of four nodes, so that at least two hold segments of both the old and the new layout. */
     private static PolicyCluster cluster() {
         final PolicyCluster cluster = new PolicyCluster(1);
         cluster.addNodes(4, 200, 50);
@@ -92,7 +92,10 @@ class KeeperConversionTest {
         return kinds.stream().flatMap(kind -> Arrays.stream(Fault.values()).map(fault -> Arguments.of(kind, fault)));
     }
 
-    /** No two steps fall into one tick of the store, from the request for a slot to the deletion of the last old segment. */
+    /**
+     * Injects the fault one tick later in each round. This covers every step from the slot request to the deletion of
+     * the last old segment, because no two steps share a tick.
+     */
     @ParameterizedTest
     @MethodSource("faults")
     @Tag("sized")
@@ -130,7 +133,10 @@ class KeeperConversionTest {
         }
     }
 
-    /** Thin segments do not become thick in place. */
+    /**
+     * Returns whether an extent has the wanted kind, or its thin equivalent after a reverted policy: thin segments do
+     * not become thick in place.
+     */
     private static boolean hasReached(final ExtentKind found, final ExtentKind wanted, final Kind kind) {
         return found.equals(wanted)
                 || (kind == Kind.THICK_TO_THIN && found.equals(kind.to))
@@ -163,8 +169,8 @@ class KeeperConversionTest {
                 }
             }
             case DISK_REPLACED -> {
-                // The keeper cannot know of that before the next keepalive, so the layout may be saved one segment
-                // short.
+                // The keeper learns of the replacement only after the next keepalive, so it may save a layout that
+                // lacks one segment.
                 cluster.missingAtSave = 1;
                 final Disk disk = cluster.disks.of(
                         cluster.disks.running.isEmpty()
@@ -281,7 +287,7 @@ class KeeperConversionTest {
                 store.addDisk();
             }
             final List<Extent> extents = store.fill(17, FAST);
-            // Its disks have one directory, whatever the tier.
+            // Plain disks keep the segments of both tiers in one directory.
             store.disks.all.values().forEach(disk -> disk.files.putAll(disk.fastFiles));
 
             store.pass(600_000);

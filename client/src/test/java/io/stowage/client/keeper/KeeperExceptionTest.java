@@ -27,9 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An exception from the application is reported and retried, and strands no extent. */
+/** Tests that a call to the application that throws is reported and retried, and leaves no extent stuck. */
 class KeeperExceptionTest {
-    /** What a save has done when it throws. */
+    /** The effect that a save has had on the table when it throws. */
     enum Effect {
         NOTHING,
         STORED,

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whatever keeps failing is reported to the server, until it works again. */
+/** Tests that the keeper reports persistent failures to the server until they end. */
 class KeeperFindingsTest {
     private final PolicyCluster cluster = new PolicyCluster(1);
     private final Store store = cluster.store;

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A rebuild or move that has no destination blocks no other move of its extent. Three nodes with three replicas; chunk 4 is a new disk beside chunk 1. */
+/**
+ * Tests that a rebuild or move without a destination blocks no other move of its extent. Three nodes hold three
+ * replicas; chunk 4 is a new disk on the node of chunk 1.
+ */
 class KeeperHeldUpTest {
     private static final int EXTENTS = 40;
 

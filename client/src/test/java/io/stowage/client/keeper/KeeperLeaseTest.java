@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The keeper passes on which chunks should own leases. */
+/** Tests that the keeper forwards lease hints and lease owner rankings to the application. */
 class KeeperLeaseTest {
     private final List<String> hints = new ArrayList<>();
     private final PolicyCluster cluster = new PolicyCluster(

@@ -20,7 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Replicas are placed on the node of their volume and follow it with few moves, which balance does not undo. */
+/**
+ * Tests that replicas are placed on their volume's node and follow it with few moves, which balancing does not undo.
+ */
 class KeeperLocalityTest {
     private static final ExtentPolicy REPLICAS = ExtentPolicy.of(Store.REPLICAS);
 
@@ -36,7 +38,10 @@ class KeeperLocalityTest {
         cluster.close();
     }
 
-    /** Every second node is twice as large. */
+    /**
+     * Adds {@code count} racks of {@code nodes} nodes each, divided among the zones. Every second node has twice the
+     * capacity.
+     */
     private void addRacks(final int count, final int nodes, final int zones) {
         for (int rack = 0; rack < count; rack++) {
             store.zone = "z" + rack * zones / count;
@@ -67,7 +72,10 @@ class KeeperLocalityTest {
         }
     }
 
-    /** Settles, and requires few moves, hardly any of them back, and then a hundred periods without any. */
+    /**
+     * Runs until the moves end. Asserts that they number at most {@code factor} times the minimum, that at most the
+     * given percentage return to an earlier chunk, and that none follows for a hundred balance periods.
+     */
     private void assertFewMoves(final double factor, final double returnsPercent) {
         settleWithFewMoves(factor);
         assertFewReturns(returnsPercent);
@@ -112,9 +120,10 @@ class KeeperLocalityTest {
     }
 
     /**
-     * A lower bound on the moves that reach the present fill, locality and spread. Each move has one destination. A chunk has received at least the replicas that have
-     * become local, and at least its growth plus the replicas that had to leave it because the local one came into its rack. And what a chunk has received beyond
-     * its growth has left it in further moves.
+     * Returns a lower bound on the moves needed to get from the given layouts to the current ones. Each move has one
+     * destination. A chunk has received at least the replicas that became local on it, and at least its growth plus the
+     * replicas that a local one in its rack displaced from it. Anything that a chunk received beyond its growth took
+     * further moves to leave it.
      */
     private long leastMoves(final List<Extent> before) {
         final long[] pulled = new long[cluster.disks.all.size() + 1];
@@ -286,7 +295,8 @@ class KeeperLocalityTest {
             cluster.setPolicy(List.of(id), REPLICAS.attachedTo(hosts.get(random.nextInt(4))));
         }
 
-        // Balance clears other replicas off the four, and may by chance choose a chunk that their extent has left.
+        // Balancing moves other replicas off the four nodes, and may by chance choose a chunk that their extent has
+        // left.
         assertFewMoves(1.4, 1);
         assertThat(store.table.extentsOn(1)).hasSizeBetween(95, 105);
         assertThat(store.spread().locality().remote()).isPositive();

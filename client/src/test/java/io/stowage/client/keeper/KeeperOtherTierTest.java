@@ -11,7 +11,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** An extent that cannot be rebuilt or drained in its tier goes to the other one, if its policy allows that. */
+/**
+ * Tests that an extent that cannot be rebuilt or drained in its tier moves to the other one, if its policy allows that.
+ */
 class KeeperOtherTierTest {
     private final PolicyCluster cluster = new PolicyCluster(1);
     private final Store store = cluster.store;
@@ -21,7 +23,7 @@ class KeeperOtherTierTest {
         cluster.close();
     }
 
-    /** The PERFORMANCE tier is on the first nodes. */
+    /** Adds the given number of PERFORMANCE nodes, followed by three CAPACITY nodes. */
     private void addTiers(final int fastNodes) {
         cluster.addNodes(fastNodes, 0, 200);
         cluster.addNodes(3, 400, 0);

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The table throws while an allocation, whose request is still in flight, is served from the stock of its other tier. */
+/**
+ * Tests a table that throws while an overdue allocation, whose request is still in flight, is served from the other
+ * tier's stock.
+ */
 class KeeperOverdueTest {
     private boolean lookupThrows;
     private boolean saveThrows;

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The work of one poll does not grow with the table. It is counted in calls of the table and in extents that the table hands out. */
+/**
+ * Tests that the work of one poll does not grow with the table. Work is counted as calls to the table and extents that
+ * it returns.
+ */
 @Tag("sized")
 class KeeperPollTest {
     private static final int CHUNKS = 6;
@@ -27,7 +30,10 @@ class KeeperPollTest {
     private static final ExtentKind KIND = ExtentKind.replicas(Store.THICK, SEGMENT_BYTES, 3);
     private static final int SMALL = Boolean.getBoolean("tests.long") ? 100_000 : 4_000;
 
-    /** A table as the first releases knew it, without an index, and its disks. Copies never end. */
+    /**
+     * A table that counts its calls, together with its disks. Like tables written for the first releases, it has no
+     * index by chunk. Copies never complete.
+     */
     private static final class CountingStore implements ExtentTable, Disks {
         private final Map<Long, Extent> extents = new HashMap<>();
         private long work;
@@ -95,7 +101,7 @@ class KeeperPollTest {
         }
     }
 
-    /** The longest poll of each episode. */
+    /** Returns the most work done in one poll during each phase: startup, balancing, a wiped disk and a drain. */
     private static Map<String, Long> longestPolls(final int size) {
         final CountingStore table = new CountingStore(size);
         final Map<String, Long> longest = new HashMap<>();
@@ -130,7 +136,10 @@ class KeeperPollTest {
         return longest;
     }
 
-    /** Until a condition holds, and then for as long as a comparison may take. */
+    /**
+     * Polls until a condition holds, and then for as long as a disk comparison may take. Returns the most work done in
+     * one poll.
+     */
     private static long run(
             final Store store, final CountingStore table, final int size, final BooleanSupplier isDone) {
         long longest = 0;

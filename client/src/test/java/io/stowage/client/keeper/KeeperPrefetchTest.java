@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Prefetched placements, against the real engine. */
+/** Tests prefetched placements against the real engine. */
 class KeeperPrefetchTest {
     private static final ExtentKind THIN = ExtentKind.replicas(Store.THIN, MIB, 3);
     private static final Sender OTHER = new Sender(Role.EXTENT_MANAGER, 8, 1, 2);
@@ -122,7 +122,9 @@ class KeeperPrefetchTest {
                 .sum();
     }
 
-    /** Each chunk counts exactly the table's segments as data, and the stock as prefetched. */
+    /**
+     * Waits until the server counts, on each chunk, exactly the table's segments as data and the stock as prefetched.
+     */
     private void awaitExactAccounts() {
         final ExtentLedger ledger = store.keeper.ledger();
         store.await(

@@ -8,7 +8,10 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A copy and a deletion of one extent's segments never meet. Of four disks, one is left to be the destination. */
+/**
+ * Tests that a copy and a deletion of one extent's segments never overlap. With three replicas on four disks, only one
+ * disk can be the destination.
+ */
 class KeeperRaceTest {
     private final Store store = new Store(4, new Random(1));
     private final Extent extent = store.fill(1, Store.REPLICAS).getFirst();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The keeper reports what its extents survive, and repairs poor spread with the fewest moves. */
+/** Tests that the keeper reports which failures its extents survive, and repairs poor spread with the fewest moves. */
 class KeeperSpreadTest {
     private static final long PERIOD_MS = 5_000;
     private static final int EXTENTS = 225;
@@ -44,7 +44,7 @@ class KeeperSpreadTest {
         }
     }
 
-    /** Nine nodes that were filled as one rack, and are three. */
+    /** Fills nine nodes in one rack, and then reassigns them to three racks. */
     private void fillAndCorrectRacks(final ExtentKind kind, final int extents) {
         addRack("z", "r0", 9);
         store.fill(extents, kind);
@@ -56,7 +56,7 @@ class KeeperSpreadTest {
         }
     }
 
-    /** Segments beyond the most that a rack of three chunks has to hold of an extent: each takes a move. */
+    /** Returns the number of segments that exceed the given limit per extent and rack. Each of them needs one move. */
     private long surplus(final int mostPerRack) {
         return store.table.extents().stream()
                 .flatMap(extent -> extent.currentChunks().stream()

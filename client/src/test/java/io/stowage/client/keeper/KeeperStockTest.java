@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A stock holds only what the server would grant now, and is used when it is needed. */
+/** Tests that a stock holds only placements that the server would grant now, and is used when it is needed. */
 class KeeperStockTest {
     private static final ExtentPolicy PLAIN = ExtentPolicy.of(REPLICAS);
     private static final ExtentKind FAST =
@@ -67,7 +67,9 @@ class KeeperStockTest {
         store.close();
     }
 
-    /** Nine nodes in three racks. The rack of the chunks 3, 6 and 9 is a zone of its own. */
+    /**
+     * Starts nine nodes in three racks and enables prefetching. The rack of chunks 3, 6 and 9 is in a zone of its own.
+     */
     private void start() {
         for (int node = 1; node <= 9; node++) {
             store.rack = "r" + node % 3;
@@ -344,7 +346,10 @@ class KeeperStockTest {
         store.assertNothingIsUnderCounted();
     }
 
-    /** A check that is stricter than placement would replace the same placements for ever. Stocks that fill a disk by themselves are a known limit. */
+    /**
+     * Guards against a placement check that is stricter than placement itself, which would replace the same placements
+     * forever. Stocks that fill a disk by themselves are a known limit.
+     */
     @Test
     void shouldComeToRestInRandomClusters() {
         for (int seed = 0; seed < Integer.getInteger("tests.seeds", 40); seed++) {

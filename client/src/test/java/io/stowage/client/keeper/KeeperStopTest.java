@@ -16,7 +16,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The keeper answers stop checks exactly, for any set of nodes. */
+/** Tests that the keeper answers stop checks exactly, for any set of nodes. */
 class KeeperStopTest {
     private static final long OWNER = 4711;
 

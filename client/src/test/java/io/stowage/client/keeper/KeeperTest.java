@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the keeper does by itself, against the real engine. */
+/** Tests the keeper's repairs, orphan deletion and allocation against the real engine. */
 class KeeperTest {
     private final Store store = new Store(7, new Random(1));
 
@@ -349,8 +349,7 @@ class KeeperTest {
         store.await("it is told to stop", store.disks.copies.getFirst()::isCancelled);
     }
 
-    // What is never deleted
-    // ----------------------------------------------------------------------------------------------------
+    // Deletion safety
 
     @Test
     void shouldDeleteTheSegmentsOfADeletedExtentAlsoOnAChunkThatWasAway() throws IOException {
@@ -436,7 +435,7 @@ class KeeperTest {
         for (int port = 1; port < 7; port++) {
             store.register(port);
         }
-        // So that the chunk that it does not know stays in the table.
+        // Prevent rebuilds, so that the chunk that the server does not know stays in the table.
         store.disks.all.values().forEach(disk -> disk.refusesWrites = true);
         store.pass(5_000);
 

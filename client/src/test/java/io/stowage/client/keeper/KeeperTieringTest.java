@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When extents sink and are elevated. The PERFORMANCE tier holds 200 extents, so each is half a percent. */
+/**
+ * Tests when extents sink and are elevated. The PERFORMANCE tier holds 200 extents, so each fills half a percent of it.
+ */
 class KeeperTieringTest {
     private final PolicyCluster cluster = new PolicyCluster(1);
     private final Store store = cluster.store;
@@ -42,7 +44,7 @@ class KeeperTieringTest {
         cluster.close();
     }
 
-    /** Extents that were in the CAPACITY tier before they got a policy with both. */
+    /** Creates extents in the CAPACITY tier, gives them a policy with both tiers, and returns their ids. */
     private List<Long> sunk(final int count) {
         final List<Long> ids = cluster.fill(count, ExtentPolicy.of(CODED));
         cluster.setPolicy(ids, TIERED);
@@ -104,7 +106,7 @@ class KeeperTieringTest {
         final List<Long> working = new ArrayList<>(sunk(50));
         working.addAll(cluster.fill(60, TIERED));
 
-        // Three times the tier's size is written beside it, and never used again.
+        // Besides the working set, write three times the tier's size and never use it again.
         for (int i = 0; i < 150; i++) {
             cluster.fill(4, TIERED);
             cluster.use(working, i < 20 ? 10_000 : 2_000);

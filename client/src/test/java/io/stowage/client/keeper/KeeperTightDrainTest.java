@@ -14,7 +14,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Six unequal nodes with extents of four segments. Without the largest, the second needs a segment of every extent, and the others end 96 % full. */
+/**
+ * Tests a drain that barely fits. Six unequal nodes hold extents of four segments. Once the largest is drained, the
+ * second largest needs a segment of every extent, and the others end up 96 % full.
+ */
 class KeeperTightDrainTest {
     private final Store store = new Store(0, new Random(1));
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Work that is not urgent never lowers the spread, and yields to repair. */
+/** Tests that conversions and moves that are not urgent never reduce the spread, and yield to repairs. */
 class KeeperUrgencyTest {
     private final PolicyCluster cluster = new PolicyCluster(1);
     private final Store store = cluster.store;

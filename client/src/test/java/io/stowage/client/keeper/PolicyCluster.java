@@ -23,7 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A {@link Store} whose application has policies and two tiers. Times are shorter than the defaults. Each save of a conversion is checked. */
+/**
+ * A test fixture around a {@link Store} whose application has policies and two tiers. Its delays are shorter than the
+ * defaults, and it validates each saved conversion.
+ */
 final class PolicyCluster implements AutoCloseable {
     static final ExtentKind FAST = fast(Provision.THICK, Priority.NORMAL);
     static final ExtentKind PINNED = fast(Provision.THICK, Priority.PRIORITIZED);
@@ -48,7 +51,7 @@ final class PolicyCluster implements AutoCloseable {
     final List<Change> changes = new ArrayList<>();
     Consumer<Change> onChange = _ -> {};
 
-    /** So many segments of a new layout may be gone from their disks when it is saved. */
+    /** The number of segments of a new layout that may be missing from their disks when it is saved. */
     int missingAtSave;
 
     private final Map<Long, ExtentPolicy> policies = new HashMap<>();
@@ -106,7 +109,7 @@ final class PolicyCluster implements AutoCloseable {
         return extent.segments().stream().map(Segment::chunk).toList();
     }
 
-    /** Each has one chunk, whose id is that of the node. */
+    /** Adds nodes with one chunk each, whose id equals the node's, and waits until the keeper knows them. */
     void addNodes(final int count, final long capacityMib, final long performanceMib) {
         store.fastBytes = performanceMib * Store.MIB;
         for (int i = 0; i < count; i++) {
@@ -141,7 +144,7 @@ final class PolicyCluster implements AutoCloseable {
         return lastId;
     }
 
-    /** The ids of new extents, each written once. */
+    /** Allocates extents, writes each once, and returns their ids. */
     List<Long> fill(final int count, final ExtentPolicy policy) {
         final List<CompletableFuture<Extent>> asked = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -157,7 +160,7 @@ final class PolicyCluster implements AutoCloseable {
         return policies.getOrDefault(id, ExtentPolicy.NONE);
     }
 
-    /** The keeper finds it in its next scan. */
+    /** Changes the policy of extents without notifying the keeper, which finds it in its next scan. */
     void setPolicy(final Collection<Long> ids, final ExtentPolicy policy) {
         for (final long id : ids) {
             if (policyOf(id).attachedNode() != policy.attachedNode()
@@ -168,7 +171,7 @@ final class PolicyCluster implements AutoCloseable {
         }
     }
 
-    /** Accesses extents every second. */
+    /** Advances the time by {@code ms} milliseconds, and accesses each of the extents once a second. */
     void use(final Collection<Long> ids, final long ms) {
         for (long left = ms; left > 0; left -= 1_000) {
             ids.forEach(id -> store.keeper.touch(id, store.nowNs()));
@@ -184,7 +187,7 @@ final class PolicyCluster implements AutoCloseable {
         store.await(ids + " are " + kind, () -> ofKind(ids, kind).size() == ids.size());
     }
 
-    /** As {@link Store#awaitOrder}, and no conversion is left. */
+    /** Waits until no conversion is running or queued, and then calls {@link Store#awaitOrder}. */
     void awaitOrder() {
         store.await("no conversion is left", () -> store.keeper.policyStatus().converting() == 0);
         store.awaitOrder();
@@ -198,7 +201,7 @@ final class PolicyCluster implements AutoCloseable {
         return 100.0 * tiers().performanceAllocatedBytes() / tiers().performanceBytes();
     }
 
-    /** The ids of the converted extents, once for each conversion. */
+    /** Returns the ids of the converted extents, once for each conversion. */
     List<Long> converted() {
         return changes.stream()
                 .filter(Change::isConversion)
@@ -206,7 +209,10 @@ final class PolicyCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** No write is lost, and the server counts at least the table's thick segments and those that conversions are writing. */
+    /**
+     * Asserts that no acknowledged write is lost, and that the server counts at least the table's thick segments and
+     * those that conversions are writing.
+     */
     void assertSafe() {
         for (final Extent extent : store.table.extents()) {
             Require.that(

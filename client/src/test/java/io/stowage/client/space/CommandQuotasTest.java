@@ -13,7 +13,9 @@ import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Sinks run on five chunks, and a heartbeat has space for two rows. */
+/**
+ * Tests quota rows that do not all fit into one heartbeat. Sinks run on five chunks, and a heartbeat holds two rows.
+ */
 class CommandQuotasTest {
     private final CommandQuotas quotas = new CommandQuotas(new RecordingListener());
 

@@ -5,13 +5,16 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
- * Begins messages, at offset 0 of a buffer, with every field zero: who sends one tells the fields that it knows, and a field that is added to the
- * schema concerns nobody else. Where zero is not what "not given" means, the writer of the message sets it. Allocates nothing.
+ * Starts SBE messages with every field set to zero. A sender then sets only the fields that it uses, and need not
+ * change when the schema gains a field. If zero does not mean "not given" for a field, the message's writer must set
+ * its default. Does not allocate.
  */
 public final class Blank {
     private Blank() {}
 
-    /** Begins a message. */
+    /**
+     * Writes a message header at offset 0, zeroes the message's root block, and returns the encoder wrapped around it.
+     */
     public static <E extends MessageEncoderFlyweight> E message(
             final E encoder, final MutableDirectBuffer buffer, final MessageHeaderEncoder header) {
         final int length = encoder.sbeBlockLength();
@@ -25,7 +28,7 @@ public final class Blank {
         return encoder;
     }
 
-    /** Empties the entry of a group that was begun last; returns where it stands. */
+    /** Zeroes the group entry that was started last, and returns its offset. */
     static int entry(final MessageEncoderFlyweight encoder, final int length) {
         final int offset = encoder.limit() - length;
         encoder.buffer().setMemory(offset, length, (byte) 0);

@@ -10,20 +10,21 @@ import javax.crypto.Mac;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Seals the datagrams of one session, and checks those of its other end. A datagram is a {@code Datagram} message and a frame behind it, in one array
- * from its start. Not thread-safe.
+ * Authenticates the datagrams of one session: adds a sequence number and an HMAC (the <em>seal</em>) to outgoing ones,
+ * and verifies incoming ones. A datagram is a {@code Datagram} message followed by a frame, starting at index 0 of an
+ * array. Not thread-safe.
  */
 public final class DatagramSeal {
-    /** Where the frame begins. */
+    /** The offset of the frame within a datagram, in bytes. */
     public static final int FRAME_OFFSET = MessageHeaderEncoder.ENCODED_LENGTH + DatagramEncoder.BLOCK_LENGTH;
 
-    /** Longest datagram that is sent or taken, bytes: as much as a keepalive with all its peers needs. */
+    /** The maximum length of a datagram in bytes, which is enough for a keepalive with all its peers. */
     public static final int MAX_LENGTH = 32 << 10;
 
     private static final int SEAL_OFFSET = MessageHeaderEncoder.ENCODED_LENGTH + DatagramEncoder.sealEncodingOffset();
     private static final int SEAL_LENGTH = DatagramEncoder.sealLength();
 
-    /** In place of a role, so that no proof of a handshake is ever a key. */
+    /** Replaces the role when the session key is derived, so that no handshake proof can equal a key. */
     private static final int KEY = 0x4B455953;
 
     private final long sessionId;
@@ -37,10 +38,10 @@ public final class DatagramSeal {
     private long received;
 
     /**
-     * One end of a session that was opened by a handshake.
+     * Creates the seal for one end of a session, with a key derived from its handshake.
      *
-     * @param secret of the role; empty: none is configured, and the seal only finds damage.
-     * @param sender id of the chunk, or 0.
+     * @param secret the role's secret; empty if none is configured, in which case the seal only detects corruption.
+     * @param sender the chunk id, or 0.
      */
     public DatagramSeal(
             final boolean isServer, final byte[] secret, final byte[] nonce, final long sessionId, final int sender) {
@@ -51,9 +52,9 @@ public final class DatagramSeal {
     }
 
     /**
-     * Writes what precedes a frame.
+     * Writes a datagram's header: the session id, the next sequence number and the HMAC.
      *
-     * @param datagram with the frame from {@link #FRAME_OFFSET} on.
+     * @param datagram the array, with the frame already at {@link #FRAME_OFFSET}.
      */
     public void seal(final byte[] datagram, final int length) {
         buffer.wrap(datagram);
@@ -65,12 +66,12 @@ public final class DatagramSeal {
     }
 
     /**
-     * Whether a datagram comes from the other end of the session, is whole, and newer than all that were taken before.
+     * Verifies that a datagram comes from the session's other end, is intact, and is newer than all accepted so far.
      *
-     * @return true once for each datagram.
+     * @return true if it is accepted; a replay of it returns false.
      */
     public boolean opens(final byte[] datagram, final int length) {
-        // What comes back from a mirror has the other sign.
+        // The two directions use opposite signs, so a reflected datagram is rejected.
         final long sequence = -sequence(datagram) * direction;
         if (length <= FRAME_OFFSET || sequence <= received) {
             return false;
@@ -88,12 +89,18 @@ public final class DatagramSeal {
         return true;
     }
 
-    /** Whether a datagram is the beginning of another one, sent back because nobody knew its session: true if the session is over. */
+    /**
+     * Returns whether a datagram is just the header of {@code sent}. The server echoes that when it does not know the
+     * session, which means that the session has ended.
+     */
     public static boolean isReturned(final byte[] datagram, final int length, final byte[] sent) {
         return length == FRAME_OFFSET && Arrays.equals(datagram, 0, length, sent, 0, length);
     }
 
-    /** Whether a datagram belongs to a session, and does not open one: whether it begins with a {@code Datagram}. */
+    /**
+     * Returns whether a datagram starts with a {@code Datagram} header, and so belongs to an open session rather than
+     * to a handshake.
+     */
     public static boolean isOfSession(final byte[] datagram, final int length) {
         final UnsafeBuffer bytes = new UnsafeBuffer(datagram);
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(bytes, 0);
@@ -110,7 +117,7 @@ public final class DatagramSeal {
                         DatagramDecoder.BYTE_ORDER);
     }
 
-    /** Over all but the seal itself. */
+    /** Computes the HMAC of the whole datagram except its seal field. */
     private void compute(final byte[] datagram, final int length) {
         mac.update(datagram, 0, SEAL_OFFSET);
         mac.update(datagram, FRAME_OFFSET, length - FRAME_OFFSET);

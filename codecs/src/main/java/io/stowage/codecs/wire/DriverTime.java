@@ -16,14 +16,15 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time of a media driver, for its clients. Aeron tells by the machine's clock whether a driver, or a client, is alive, so that a clock that
- * is set a minute forward ends every client at once. A client with this clock goes by what its driver last wrote, and by the time since then:
+ * A clock for Aeron clients that follows the media driver's time. Aeron checks liveness by the wall clock, so setting
+ * that forward by a minute would time out every client at once. This clock instead returns the driver's last heartbeat
+ * time plus the monotonic time since:
  *
  * <pre>{@code
  * new Aeron.Context().aeronDirectoryName(directory).epochClock(new DriverTime(directory))
  * }</pre>
  *
- * <p>Thread-safe. It belongs to one run of the driver.
+ * <p>Thread-safe. An instance is valid for one run of the driver.
  */
 public final class DriverTime implements EpochClock {
     private final File file;
@@ -33,7 +34,7 @@ public final class DriverTime implements EpochClock {
     private long writtenMs;
     private long seenNs;
 
-    /** Time of a driver, which need not run yet. */
+    /** Creates a clock for the media driver in a directory. The driver need not be running yet. */
     public DriverTime(final String aeronDirectory) {
         this(new File(aeronDirectory, CncFileDescriptor.CNC_FILE), SystemEpochClock.INSTANCE, SystemNanoClock.INSTANCE);
     }
@@ -44,7 +45,7 @@ public final class DriverTime implements EpochClock {
         this.nanoClock = nanoClock;
     }
 
-    /** {@return the driver's time, in milliseconds since 1970; the machine's where no driver runs} */
+    /** {@return the driver's time in milliseconds since 1970, or the system time if no driver is running} */
     @Override
     public synchronized long time() {
         final RingBuffer known = toDriver == null ? open() : toDriver;
@@ -60,13 +61,19 @@ public final class DriverTime implements EpochClock {
         return writtenMs + TimeUnit.NANOSECONDS.toMillis(nowNs - seenNs);
     }
 
-    /** {@return whether a driver has begun to write its time, and has not said that it ends; one that was killed looks like one that runs} */
+    /**
+     * {@return whether a driver has started its heartbeat and has not shut down cleanly; also true for a driver that
+     * was killed}
+     */
     public synchronized boolean isRunning() {
         final RingBuffer known = toDriver == null ? open() : toDriver;
         return known != null && known.consumerHeartbeatTime() > 0;
     }
 
-    /** The mapping is left to the garbage collector: whoever asks for the time while a client closes must not read what is gone. */
+    /**
+     * Maps the driver's CnC file, or returns null if it is not ready. Unmapping is left to the garbage collector,
+     * because another thread may read the time while a client closes.
+     */
     private @Nullable RingBuffer open() {
         if (file.length() < CncFileDescriptor.META_DATA_LENGTH) {
             return null;

@@ -4,9 +4,11 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 
 /**
- * How long the block of a message, or of an entry of a group, was when it was introduced. Fields are only ever appended to it: who
- * reads it must ask for no more than that, for clients, journals and other members of a cluster may be older than the reader. To be asked
- * once, not for each frame. Thread-safe.
+ * Computes the block length that an SBE message or group entry had when it was introduced. Fields are only ever
+ * appended, and clients, journals and other members may be older than the reader, so a reader must not require more
+ * than this length.
+ *
+ * <p>Uses reflection; call it once, not for each frame. Thread-safe.
  */
 public final class FirstBlock {
     private static final String SINCE = "SinceVersion";
@@ -14,21 +16,21 @@ public final class FirstBlock {
     private FirstBlock() {}
 
     /**
-     * Length of the block without what was appended later.
+     * Returns the original block length, without the fields that were appended later.
      *
-     * @param decoder generated class of the message or of its group.
-     * @return bytes.
+     * @param decoder the generated decoder class of the message or group.
+     * @return the length in bytes.
      */
     public static int length(final Class<?> decoder) {
         return length(decoder, 0);
     }
 
     /**
-     * Length of the block as a version of the schema has it.
+     * Returns the block length in a given schema version.
      *
-     * @param decoder generated class of the message or of its group.
-     * @param version of the schema; for one that does not know the message yet, the length is that without what was appended later.
-     * @return bytes.
+     * @param decoder the generated decoder class of the message or group.
+     * @param version the schema version; one that predates the message yields its original length.
+     * @return the length in bytes.
      */
     public static int length(final Class<?> decoder, final int version) {
         int first = Integer.MAX_VALUE;
@@ -52,7 +54,7 @@ public final class FirstBlock {
         return end;
     }
 
-    /** Groups and variable data have no place in the block. */
+    /** Returns whether a field is part of the fixed-length block. Groups and variable-length data are not. */
     private static boolean isOfBlock(final Class<?> decoder, final String field) {
         for (final Method method : decoder.getMethods()) {
             if (method.getName().equals(field + "EncodingOffset")) {

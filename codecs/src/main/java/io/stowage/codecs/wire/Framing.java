@@ -9,8 +9,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * How frames follow each other over TLS: each behind the Simple Open Framing Header of FIX. Writes what precedes a frame, and reads it,
- * believing none of its lengths. Allocates nothing; not thread-safe.
+ * Delimits frames on a TLS connection with the FIX Simple Open Framing Header. It writes and parses the prefix of each
+ * frame, and validates all lengths that it reads. Does not allocate; not thread-safe.
  *
  * <pre>
  *  0  length of the message, these six bytes included   uint32, big-endian
@@ -20,27 +20,27 @@ import org.agrona.MutableDirectBuffer;
  * </pre>
  */
 public final class Framing {
-    /** By which a client asks for frames in the handshake of TLS (ALPN). */
+    /** The ALPN name with which a client selects this protocol in the TLS handshake. */
     public static final String PROTOCOL = "stowage/1";
 
-    /** Of the framing header alone, bytes. */
+    /** The length of the framing header in bytes, without any stream header. */
     public static final int HEADER_LENGTH = 6;
 
-    /** The most that this version puts before a frame, bytes. */
+    /** The maximum length of the prefix that this version writes before a frame, in bytes. */
     public static final int MAX_PREFIX_LENGTH =
             HEADER_LENGTH + MessageHeaderEncoder.ENCODED_LENGTH + StreamHeaderEncoder.BLOCK_LENGTH;
 
     private static final short SBE_LITTLE_ENDIAN = (short) 0xEB50;
 
-    /** What lies at the start of the bytes that have arrived. */
+    /** The result of parsing the start of the received bytes. */
     public enum Found {
-        /** A whole message. */
+        /** A complete message. */
         MESSAGE,
-        /** The start of one: more has to arrive. */
+        /** An incomplete message; more bytes are needed. */
         PART,
-        /** The start of one that is longer than allowed. */
+        /** A message that exceeds the maximum length. */
         TOO_LONG,
-        /** Something else: nothing behind it can be read. */
+        /** Invalid framing; the rest of the connection's data cannot be parsed. */
         GARBAGE
     }
 
@@ -52,10 +52,10 @@ public final class Framing {
     private int prefixLength;
     private int stream;
 
-    /** Of no message yet. */
+    /** Creates an instance that has not read a message yet. */
     public Framing() {}
 
-    /** Writes what precedes a frame; returns how many bytes that is. */
+    /** Writes the prefix for a frame of {@code length} bytes on a stream, and returns the length of the prefix. */
     public int putPrefix(final MutableDirectBuffer buffer, final int offset, final int ofStream, final int length) {
         final int prefix = ofStream == 0 ? HEADER_LENGTH : MAX_PREFIX_LENGTH;
         buffer.putInt(offset, prefix + length, ByteOrder.BIG_ENDIAN);
@@ -67,7 +67,10 @@ public final class Framing {
         return prefix;
     }
 
-    /** Looks at so many bytes. Whether a message is too long is known from its first six. */
+    /**
+     * Parses the first message in the available bytes. An excessive length is detected from its first six bytes,
+     * without waiting for the rest.
+     */
     public Found read(final DirectBuffer buffer, final int offset, final int available, final int maxFrameLength) {
         if (available < HEADER_LENGTH) {
             return Found.PART;
@@ -97,22 +100,22 @@ public final class Framing {
         return frameLength() > maxFrameLength ? Found.TOO_LONG : Found.MESSAGE;
     }
 
-    /** Of the message that was read last, as it says itself, bytes. */
+    /** Returns the declared length of the last message read, in bytes, including its prefix. */
     public long messageLength() {
         return messageLength;
     }
 
-    /** Bytes between the start of that message and its frame. */
+    /** Returns the number of bytes before the frame in the last message read. */
     public int prefixLength() {
         return prefixLength;
     }
 
-    /** Of its frame, bytes. */
+    /** Returns the length of the frame in the last message read, in bytes. */
     public int frameLength() {
         return (int) messageLength - prefixLength;
     }
 
-    /** That it belongs to. */
+    /** Returns the stream id of the last message read. */
     public int stream() {
         return stream;
     }

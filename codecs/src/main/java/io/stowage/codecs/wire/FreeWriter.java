@@ -21,11 +21,11 @@ public final class FreeWriter {
     private @Nullable ChunksEncoder chunks;
 
     /**
-     * Begins a message without chunks, at offset 0 of a buffer.
+     * Starts a message without chunks, at offset 0 of a buffer.
      *
-     * @param isRx       whether destinations of repositions are given back, not places of new segments.
-     * @param spaceClass number of {@link SpaceClasses}.
-     * @return the header, to be filled by the sender.
+     * @param isRx true to release copy destinations, false to release new segments.
+     * @param spaceClass the {@link SpaceClasses} number.
+     * @return the command header, for the caller to fill in.
      */
     public CommandHeaderEncoder wrap(
             final MutableDirectBuffer buffer,
@@ -46,12 +46,12 @@ public final class FreeWriter {
                 .header();
     }
 
-    /** Adds a segment. */
+    /** Adds one segment to release on the given chunk. */
     public void chunk(final int id) {
         requireNonNull(chunks).next().chunk(id);
     }
 
-    /** Ends the message: length without the SBE header, bytes. */
+    /** Completes the message, and returns its length in bytes without the SBE message header. */
     public int encodedLength() {
         requireNonNull(chunks).resetCountToIndex();
         return encoder.encodedLength();

@@ -1,17 +1,21 @@
 package io.stowage.codecs.wire;
 
 /**
- * An endpoint as people write it: {@code host:5707}, {@code 10.0.0.1:5707} or {@code [fd00::1]:5707}. Blanks around the host and the port are
- * ignored, and no name is looked up.
+ * A host and port, parsed from text such as {@code host:5707}, {@code 10.0.0.1:5707} or {@code [fd00::1]:5707}.
+ * Whitespace around the host and port is ignored, and no name is resolved.
  *
- * <p>The parsers throw an {@link IllegalArgumentException} whose message continues a sentence about the text, as in "has no port".
+ * <p>The parsers throw an {@link IllegalArgumentException} whose message, such as "has no port", is meant to be
+ * appended to the quoted input.
  *
- * @param host name or address, without brackets.
+ * @param host a name or an address, without brackets.
  */
 public record HostPort(String host, int port) {
     public static final int MAX_PORT = 65_535;
 
-    /** Reads an endpoint to connect to: a host name, an IPv4 address or an IPv6 address in brackets, and a port from 1. */
+    /**
+     * Parses an endpoint to connect to: a host name, an IPv4 address or a bracketed IPv6 address, and a port from 1 to
+     * 65,535.
+     */
     public static HostPort parse(final String text) {
         final int colon = requirePort(text);
         final int port = port(text.substring(colon + 1), 1);
@@ -24,46 +28,55 @@ public record HostPort(String host, int port) {
         return new HostPort(host, port);
     }
 
-    /** Reads HOST or HOST:PORT, with a port from 0. An IPv6 address without brackets has no port. The host is left to the resolver to judge. */
+    /**
+     * Parses HOST or HOST:PORT; port 0 is allowed. An IPv6 address without brackets is taken to have no port. The
+     * host's syntax is left for the resolver to check.
+     */
     public static HostPort parse(final String text, final int defaultPort) {
         return hasPort(text) ? parseLenient(text) : new HostPort(host(text.strip()), defaultPort);
     }
 
-    /** Reads what is known to end in a port, from 0, so that IPv6 needs no brackets. The host is left to the resolver to judge. */
+    /**
+     * Parses text that must end in a port, so an IPv6 address needs no brackets; port 0 is allowed. The host's syntax
+     * is left for the resolver to check.
+     */
     public static HostPort parseLenient(final String text) {
         final int colon = requirePort(text);
         final int port = port(text.substring(colon + 1), 0);
         return new HostPort(host(text.substring(0, colon).strip()), port);
     }
 
-    /** Whether a port follows the host, valid or not. The last group of an IPv6 address without brackets is none. */
+    /**
+     * Returns whether the text has a port part, valid or not. The last group of an IPv6 address without brackets does
+     * not count as a port.
+     */
     public static boolean hasPort(final String text) {
         final int colon = separator(text);
         return colon >= 0 && (text.indexOf(':') == colon || text.strip().startsWith("["));
     }
 
-    /** What is written before the port, without checking either; empty where there is no port. */
+    /** Returns the text before the port, without validating either part; empty if there is no port. */
     public static String beforePort(final String text) {
         return text.substring(0, Math.max(0, separator(text))).strip();
     }
 
-    /** A host as it is written before a port: IPv6 in brackets. */
+    /** Encloses an IPv6 address in brackets, so that a port can follow it. Returns any other host unchanged. */
     public static String bracketed(final String host) {
         return host.indexOf(':') < 0 || host.startsWith("[") ? host : '[' + host + ']';
     }
 
-    /** A host as a resolver takes it. */
+    /** Removes any enclosing brackets from a host, for passing it to a resolver. */
     public static String unbracketed(final String host) {
         return isBracketed(host) ? host.substring(1, host.length() - 1) : host;
     }
 
-    /** As it is parsed. */
+    /** Returns {@code host:port}, with an IPv6 address in brackets. */
     @Override
     public String toString() {
         return bracketed(host) + ':' + port;
     }
 
-    /** The index of the last colon, unless it is within brackets; else -1. */
+    /** Returns the index of the last colon, or -1 if there is none or it is inside brackets. */
     private static int separator(final String text) {
         final int colon = text.lastIndexOf(':');
         return colon > text.lastIndexOf(']') ? colon : -1;

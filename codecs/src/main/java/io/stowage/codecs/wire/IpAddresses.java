@@ -6,7 +6,10 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the text of an IP address into the two words of the schema's {@code IpAddress}, and back. Never asks DNS. */
+/**
+ * Converts between the text of an IP address and the two 64-bit words of the schema's {@code IpAddress}. Never uses
+ * DNS.
+ */
 public final class IpAddresses {
     private static final long IPV4_PREFIX = 0xFFFFL << 32;
 
@@ -16,18 +19,18 @@ public final class IpAddresses {
 
     private IpAddresses() {}
 
-    /** An address as the schema carries it. */
+    /** An IP address as the schema encodes it: the upper and lower 64 bits of its IPv6 form. */
     public record Words(long high, long low) {}
 
     /**
-     * Reads an address.
+     * Parses an IP address.
      *
      * @param text IPv4 in dotted decimal, or IPv6; never a host name.
-     * @return its two words, IPv4 mapped into {@code ::ffff:0:0/96}.
-     * @throws IllegalArgumentException if it is not an address.
+     * @return its two words, with IPv4 mapped into {@code ::ffff:0:0/96}.
+     * @throws IllegalArgumentException if the text is not an IP address.
      */
     public static Words parse(final String text) {
-        // Old abbreviations such as 10.1 for 10.0.0.1 are more often typing errors than meant.
+        // Reject legacy abbreviations such as 10.1 for 10.0.0.1, which are usually typing errors.
         if (text.indexOf(':') < 0 && text.chars().filter(c -> c == '.').count() != 3) {
             throw notAnAddress(text, null);
         }
@@ -52,7 +55,7 @@ public final class IpAddresses {
                 "'" + text + "' is not an IP address; write it like 10.0.0.1 or fd00::1", cause);
     }
 
-    /** Writes an address. */
+    /** Formats an IP address, using dotted decimal for a mapped IPv4 address. */
     public static String format(final long high, final long low) {
         final byte[] bytes = isIpv4(high, low)
                 ? ByteBuffer.allocate(4).putInt((int) low).array()
@@ -64,15 +67,15 @@ public final class IpAddresses {
         }
     }
 
-    /** Whether the words hold an IPv4 address: true for a mapped IPv4 address. */
+    /** Returns whether the words hold a mapped IPv4 address. */
     public static boolean isIpv4(final long high, final long low) {
         return high == 0 && (low & 0xFFFF_FFFF_0000_0000L) == IPV4_PREFIX;
     }
 
     /**
-     * Whether an address can be that of one host: not that of nobody, as {@code 0.0.0.0}, nor of many.
+     * Returns whether an address can identify a single host.
      *
-     * @return false for what a host listens on, multicast and broadcast.
+     * @return false for wildcard addresses such as {@code 0.0.0.0}, and for multicast and broadcast addresses.
      */
     public static boolean isHost(final long high, final long low) {
         if (isIpv4(high, low)) {
@@ -82,13 +85,13 @@ public final class IpAddresses {
         return (high | low) != 0 && high >>> 56 != IPV6_MULTICAST;
     }
 
-    /** Whether something can listen on a port: true from 1 to 65,535. */
+    /** Returns whether a port number is in the range 1 to 65,535. */
     public static boolean isPort(final int port) {
         return port > 0 && port <= MAX_PORT;
     }
 
     /**
-     * Refuses what would become another port in a message, which has two bytes for it.
+     * Returns the port after checking that it fits a message's two-byte field, which would otherwise truncate it.
      *
      * @throws IllegalArgumentException if it is below 0 or above 65,535.
      */

@@ -11,7 +11,8 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes {@code KeepAlive}: first the tiers, then the peers. What is not told is zero. Reusable; allocates nothing. Not thread-safe.
+ * Encodes a {@code KeepAlive} message. Add all tiers before any peer; fields that are not set are zero. Reusable; does
+ * not allocate. Not thread-safe.
  */
 public final class KeepAliveWriter {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -21,10 +22,10 @@ public final class KeepAliveWriter {
     private @Nullable PeersEncoder peers;
 
     /**
-     * Begins a keepalive without tiers and peers, at offset 0 of a buffer.
+     * Starts a keepalive without tiers and peers, at offset 0 of a buffer.
      *
-     * @param fence newest that the chunk had before it measured; -1: none.
-     * @return its header, to be filled by the sender, and its other fields, all zero.
+     * @param fence the latest fence that the chunk received before measuring; -1 for none.
+     * @return the encoder for the command header and the other fields, which are all zero.
      */
     public KeepAliveEncoder wrap(final MutableDirectBuffer buffer, final int chunk, final long fence) {
         tiers = Blank.message(encoder, buffer, messageHeader).tiersCount(TiersEncoder.countMaxValue());
@@ -34,26 +35,26 @@ public final class KeepAliveWriter {
                 .fence(fence);
     }
 
-    /** The fields that {@link #wrap} returned. */
+    /** Returns the same encoder for the keepalive's fixed fields that {@link #wrap} returned. */
     public KeepAliveEncoder fields() {
         return block;
     }
 
-    /** Adds a tier that the chunk offers: its other fields, all zero. */
+    /** Adds a tier that the chunk offers, and returns the encoder for its other fields, which are zero. */
     public TiersEncoder tier(final Tier tier, final long totalBytes) {
         final TiersEncoder next = requireNonNull(tiers).next();
         Blank.entry(encoder, TiersEncoder.sbeBlockLength());
         return next.tier(tier).total(totalBytes);
     }
 
-    /** Adds a chunk whose reachability was measured: its other fields, all zero. */
+    /** Adds a peer whose reachability was measured, and returns the encoder for its other fields, which are zero. */
     public PeersEncoder peer(final int chunk) {
         final PeersEncoder next = peers().next();
         Blank.entry(encoder, PeersEncoder.sbeBlockLength());
         return next.chunk(chunk);
     }
 
-    /** Ends the keepalive: length without the SBE header, bytes. */
+    /** Completes the message, and returns its length in bytes without the SBE message header. */
     public int encodedLength() {
         peers().resetCountToIndex();
         return encoder.encodedLength();

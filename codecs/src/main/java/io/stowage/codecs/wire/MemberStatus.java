@@ -4,20 +4,21 @@ import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.MemberStatusReplyDecoder;
 
 /**
- * What a cluster member has reported about itself in the last few seconds.
+ * The replication lag, disk state and certificate state that a cluster member has reported in the last few seconds.
  *
- * @param member               its id.
- * @param joined               whether it leads or follows; false during an election or a leadership transfer.
- * @param logPosition          up to which it has applied the replicated log, bytes.
- * @param lagBytes             of log that another member had applied before this report, and this one had not.
- * @param lagMs                for how long, at least, the oldest of these bytes had been applied elsewhere.
- * @param freeBytes            on the disk of its data directory.
- * @param minFreeBytes         its {@code journal.min-free-bytes}.
- * @param flushMicros          duration of its last test flush, or the age of an unfinished one if that is longer.
- * @param diskSlow             whether its flushes have been slow for several seconds.
- * @param certificateExpiryMs  of its TLS certificate, ms since 1970; 0: it has no TLS listener.
+ * @param member the member id.
+ * @param joined whether it is the leader or a follower; false during an election or a leadership transfer.
+ * @param logPosition the position up to which it has applied the replicated log, in bytes.
+ * @param lagBytes how far it was behind another member in applying the log, at the time of this report.
+ * @param lagMs a lower bound on the time since another member applied the oldest of those bytes.
+ * @param freeBytes the free space on the disk of its data directory.
+ * @param minFreeBytes its setting {@code journal.min-free-bytes}.
+ * @param flushMicros the duration of its last test flush, or the age of an unfinished one if that is longer.
+ * @param diskSlow whether its flushes have been slow for several seconds.
+ * @param certificateExpiryMs the expiry of its TLS certificate, in ms since 1970; 0 if it has no TLS listener.
  * @param certificateLacksName whether that certificate is not valid for the member's host name.
- * @param possibleLossMs       when the cluster restarted although a majority may have lost log entries, ms since 1970; 0: not in the last 24 hours.
+ * @param possibleLossMs when the cluster restarted although a majority may have lost log entries, in ms since 1970; 0
+ *     if not in the last 24 hours.
  */
 public record MemberStatus(
         int member,
@@ -54,16 +55,16 @@ public record MemberStatus(
                 row.possibleLossMs());
     }
 
-    /** {@return whether its disk has less free space than {@code journal.min-free-bytes}} */
+    /** {@return whether the member's disk has less free space than {@code journal.min-free-bytes}} */
     public boolean isDiskNearlyFull() {
         return freeBytes < minFreeBytes;
     }
 
     /**
-     * Checks the expiry of its certificate.
+     * Returns whether the member's TLS certificate has expired at a given time.
      *
-     * @param timeMs ms since 1970.
-     * @return whether it has a certificate that has expired by then.
+     * @param timeMs the time in ms since 1970.
+     * @return false if it is still valid then, or the member has no certificate.
      */
     public boolean isCertificateExpiredAt(final long timeMs) {
         return certificateExpiryMs != 0 && certificateExpiryMs < timeMs;

@@ -14,7 +14,10 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The messages of the schema, by the classes that were generated for them. To be asked once, not for each frame. Thread-safe. */
+/**
+ * Lists the schema's messages and finds their generated decoder classes. It reads the schema and uses reflection, so
+ * call it once, not for each frame. Thread-safe.
+ */
 public final class Messages {
     private static final String SCHEMA = "/io/stowage/codecs/stowage-schema.xml";
     private static final Pattern MESSAGE = Pattern.compile("<sbe:message name=\"(\\w+)\" id=\"(\\d+)\"");
@@ -22,7 +25,7 @@ public final class Messages {
 
     private Messages() {}
 
-    /** All messages. */
+    /** Returns the names of all messages, by template id. */
     public static Map<Integer, String> names() {
         final Map<Integer, String> names = new TreeMap<>();
         final Matcher messages = MESSAGE.matcher(schema());
@@ -32,7 +35,7 @@ public final class Messages {
         return names;
     }
 
-    /** The class that reads a message. */
+    /** Returns the generated decoder class for a message name. */
     public static Class<?> decoder(final String name) {
         try {
             return Class.forName(MessageHeaderDecoder.class.getPackageName() + "." + name + DECODER);
@@ -42,10 +45,10 @@ public final class Messages {
     }
 
     /**
-     * The groups of a message, or of an entry of a group.
+     * Returns the repeating groups of a message, or those nested in a group.
      *
-     * @param decoder generated class of the message or group.
-     * @return their decoders, in the order in which they stand in a frame.
+     * @param decoder the generated decoder class of the message or group.
+     * @return their decoder classes, in wire order.
      */
     public static List<Class<?>> groups(final Class<?> decoder) {
         return Arrays.stream(decoder.getDeclaredClasses())
@@ -55,7 +58,10 @@ public final class Messages {
                 .toList();
     }
 
-    /** Groups have growing numbers, for the schema may not add one to a message. */
+    /**
+     * Returns a group's field id. The ids increase in wire order, because the schema may not add a group to an existing
+     * message.
+     */
     private static long fieldId(final Class<?> decoder, final Class<?> group) {
         final String name = group.getSimpleName();
         try {

@@ -14,34 +14,38 @@ public final class Protocol {
     /** UDP port of a server unless configured otherwise. */
     public static final int DEFAULT_PORT = 5707;
 
-    /** TCP port of the door for TLS, where its endpoint names none. */
+    /** The TCP port of the TLS listener if its endpoint specifies none. */
     public static final int DEFAULT_TLS_PORT = 5709;
 
-    /** Longest name, bytes of UTF-8. */
+    /** The maximum length of a name, in bytes of UTF-8. */
     public static final int MAX_NAME_LENGTH = 64;
 
-    /** Most entries of one group of a command; a longer one is refused as malformed. */
+    /**
+     * The maximum number of entries in one repeating group of a command. A command with more is refused as malformed.
+     */
     public static final int MAX_GROUP_ENTRIES = 16_384;
 
     /** The most segments in one {@code PlacementCheckQuery}. */
     public static final int MAX_CHECKED_SEGMENTS = 1_024;
 
-    /** The name of the pool that an allocation means when it names none. */
+    /** The name of the pool that is used when a request specifies none. */
     public static final String DEFAULT_POOL = "default";
 
     private Protocol() {}
 
     /**
-     * Where a server takes datagrams of chunks, unless it was told another port.
+     * Returns the default port on which a server receives the datagrams of chunks.
      *
-     * @param port of its endpoint; 0: any that is free.
-     * @return the one after it, or 0.
+     * @param port the port of the server's main endpoint; 0 for an ephemeral port.
+     * @return {@code port + 1}, or 0 if {@code port} is 0.
      */
     public static int nextPort(final int port) {
         return port == 0 ? 0 : port + 1;
     }
 
-    /** Whether two builds can talk to each other: true where the major versions are equal. */
+    /**
+     * Returns whether a peer's protocol version is compatible with this build's, which requires equal major versions.
+     */
     public static boolean isCompatible(final int version) {
         return version >>> 16 == VERSION >>> 16;
     }

@@ -2,11 +2,11 @@ package io.stowage.codecs.wire;
 
 import io.stowage.codecs.Reason;
 
-/** What both ends make of the reason for which space was refused. */
+/** Classifies the reasons for refusing a space request, in the same way for client and server. */
 public final class Refusals {
     private Refusals() {}
 
-    /** Whether the space comes by itself: true if the same request should be sent again in a while. */
+    /** Returns whether a refusal is temporary, so that the same request may succeed later without operator action. */
     public static boolean passes(final Reason reason) {
         return reason == Reason.CHUNKS_SILENT || reason == Reason.SPACE_UNSETTLED || reason == Reason.SPREAD_AWAITED;
     }

@@ -5,17 +5,20 @@ import io.stowage.codecs.RegisterChunkEncoder;
 import io.stowage.codecs.RegisterNodeEncoder;
 import org.agrona.MutableDirectBuffer;
 
-/** Writes {@code RegisterNode} and {@code RegisterChunk}, at offset 0 of a buffer. What is not told is zero. Reusable. Not thread-safe. */
+/**
+ * Encodes {@code RegisterNode} and {@code RegisterChunk} at offset 0 of a buffer. Fields that are not set are zero.
+ * Reusable. Not thread-safe.
+ */
 public final class RegistrationWriter {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final RegisterNodeEncoder node = new RegisterNodeEncoder();
     private final RegisterChunkEncoder chunk = new RegisterChunkEncoder();
 
     /**
-     * Writes a node.
+     * Encodes a {@code RegisterNode} message.
      *
-     * @param brick in the rack; empty: none.
-     * @return the message, whose header is to be filled by the sender.
+     * @param brick the chassis within the rack; empty for none.
+     * @return the message, whose command header the caller must fill in.
      */
     public RegisterNodeEncoder node(
             final MutableDirectBuffer buffer,
@@ -29,10 +32,10 @@ public final class RegistrationWriter {
     }
 
     /**
-     * Writes a chunk.
+     * Encodes a {@code RegisterChunk} message.
      *
-     * @param pool that it belongs to; empty: the default pool.
-     * @return the message, whose header is to be filled by the sender, and whose other fields are zero.
+     * @param pool the pool name; empty for the default pool.
+     * @return the message, whose command header the caller must fill in; its other fields are zero.
      */
     public RegisterChunkEncoder chunk(
             final MutableDirectBuffer buffer, final IpAddresses.Words ip, final int port, final String pool) {

@@ -16,9 +16,9 @@ public final class ReportChecksum {
     private ReportChecksum() {}
 
     /**
-     * The word that a row adds to the checksum.
+     * Returns one row's contribution to the checksum.
      *
-     * @param spaceClass tier &lt;&lt; 2 | provision &lt;&lt; 1 | priority.
+     * @param spaceClass {@code tier << 2 | provision << 1 | priority}.
      */
     public static long ofRow(
             final int chunk,
@@ -34,7 +34,7 @@ public final class ReportChecksum {
         return fold(word, rxBytes);
     }
 
-    /** The word that the prefetched segments of a row add to the checksum; 0 if it has none. */
+    /** Returns the additional contribution of a row's prefetched segments to the checksum; 0 if it has none. */
     public static long ofPrefetched(final int chunk, final int spaceClass, final long segments, final long bytes) {
         return segments == 0 ? 0 : ofRow(chunk, spaceClass, 0, 0, -segments, -bytes);
     }

@@ -11,7 +11,7 @@ import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes {@code ReserveForAllocation}. What is not told of an item is zero.
+ * Encodes a {@code ReserveForAllocation} message. Item fields that are not set are zero.
  *
  * <pre>{@code
  * address(writer.wrap(buffer, version));
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * send(buffer, MessageHeaderEncoder.ENCODED_LENGTH + writer.encodedLength());
  * }</pre>
  *
- * <p>Reusable; allocates only when an item names more chunks than any before. Not thread-safe.
+ * <p>Reusable; allocates only when an item lists more chunks than any before. Not thread-safe.
  */
 public final class ReserveForAllocationWriter {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -32,9 +32,11 @@ public final class ReserveForAllocationWriter {
     private boolean isItemOpen;
     private int itemOffset;
 
-    /** Begins a request without items, at offset 0 of a buffer: the header, to be filled by the sender. */
+    /**
+     * Starts a request without items at offset 0 of a buffer, and returns the command header for the caller to fill in.
+     */
     public CommandHeaderEncoder wrap(final MutableDirectBuffer buffer, final long version) {
-        // The count is put right at the end: the sender need not know it beforehand.
+        // The item count is corrected at the end, so the caller need not know it in advance.
         items = Blank.message(encoder, buffer, messageHeader).itemsCount(ItemsEncoder.countMaxValue());
         isItemOpen = false;
         block.wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH);
@@ -42,9 +44,9 @@ public final class ReserveForAllocationWriter {
     }
 
     /**
-     * Changes under which header and version the request is sent; the items stay as they are.
+     * Sets the space version without changing the items, for example to resend the request.
      *
-     * @return the header, to be filled by the sender.
+     * @return the command header, for the caller to fill in.
      */
     public CommandHeaderEncoder header(final long version) {
         return block.version(version).header();
@@ -53,8 +55,8 @@ public final class ReserveForAllocationWriter {
     /**
      * Adds an item.
      *
-     * @param spaceClass number of {@link SpaceClasses}.
-     * @return its other fields, all zero; valid until the next item.
+     * @param spaceClass the {@link SpaceClasses} number.
+     * @return the encoder for its other fields, which are zero; valid until the next item is added.
      */
     public ItemsEncoder item(final int spaceClass) {
         closeItem();
@@ -68,22 +70,24 @@ public final class ReserveForAllocationWriter {
                 .priority(SpaceClasses.priority(spaceClass));
     }
 
-    /** Where the fields of the last item begin in the buffer, for whoever must write there what no setter takes. */
+    /**
+     * Returns the buffer offset of the last item, for callers that must write values that the setters do not accept.
+     */
     public int itemOffset() {
         return itemOffset;
     }
 
-    /** Names a chunk that the last item must not use. */
+    /** Adds a chunk that the last item must not use. */
     public void exclude(final int chunk) {
         exclude.addInt(chunk);
     }
 
-    /** Names a chunk that holds a segment of the last item's extent already. */
+    /** Adds a chunk that already holds a segment of the last item's extent. */
     public void existing(final int chunk) {
         existing.addInt(chunk);
     }
 
-    /** Ends the request: length without the SBE header, bytes. */
+    /** Completes the message, and returns its length in bytes without the SBE message header. */
     public int encodedLength() {
         closeItem();
         requireNonNull(items).resetCountToIndex();

@@ -13,8 +13,8 @@ import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes {@code ReserveForReposition}, as {@link ReserveForAllocationWriter} does its message. Reusable; allocates only when an item names more
- * chunks than any before. Not thread-safe.
+ * Encodes a {@code ReserveForReposition} message; it is used like {@link ReserveForAllocationWriter}. Reusable;
+ * allocates only when an item lists more chunks than any before. Not thread-safe.
  */
 public final class ReserveForRepositionWriter {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -27,13 +27,13 @@ public final class ReserveForRepositionWriter {
     private int itemOffset;
 
     /**
-     * Begins a request without items, at offset 0 of a buffer.
+     * Starts a request without items, at offset 0 of a buffer.
      *
-     * @param kind why the segments are rebuilt on other chunks.
-     * @return the header, to be filled by the sender.
+     * @param kind whether the segments are rebuilt or moved.
+     * @return the command header, for the caller to fill in.
      */
     public CommandHeaderEncoder wrap(final MutableDirectBuffer buffer, final long version, final RepositionKind kind) {
-        // The count is put right at the end: the sender need not know it beforehand.
+        // The item count is corrected at the end, so the caller need not know it in advance.
         items = Blank.message(encoder, buffer, messageHeader).kind(kind).itemsCount(ItemsEncoder.countMaxValue());
         isItemOpen = false;
         block.wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH);
@@ -41,25 +41,28 @@ public final class ReserveForRepositionWriter {
     }
 
     /**
-     * Changes under which header and version the request is sent; the items stay as they are.
+     * Sets the space version without changing the items, for example to resend the request.
      *
-     * @return the header, to be filled by the sender.
+     * @return the command header, for the caller to fill in.
      */
     public CommandHeaderEncoder header(final long version) {
         return block.version(version).header();
     }
 
-    /** The sender tells when the repositions end: each takes a slot at either end, or is refused for want of one. */
+    /**
+     * Makes each copy take a slot at its sources and destination, or be refused if none is free. The sender must then
+     * report when each copy ends.
+     */
     public void takeSlots() {
         block.takesSlots(BooleanType.TRUE);
     }
 
     /**
-     * Adds a segment.
+     * Adds a segment to rebuild or move.
      *
-     * @param spaceClass number of {@link SpaceClasses}.
-     * @param replace    chunk whose segment is missing, or is to be moved away.
-     * @return its other fields, all zero; valid until the next item.
+     * @param spaceClass the {@link SpaceClasses} number.
+     * @param replace the id of the chunk whose segment is missing or should move.
+     * @return the encoder for its other fields, which are zero; valid until the next item is added.
      */
     public ItemsEncoder item(final int spaceClass, final int replace) {
         closeItem();
@@ -74,22 +77,24 @@ public final class ReserveForRepositionWriter {
                 .priority(SpaceClasses.priority(spaceClass));
     }
 
-    /** Where the fields of the last item begin in the buffer, for whoever must write there what no setter takes. */
+    /**
+     * Returns the buffer offset of the last item, for callers that must write values that the setters do not accept.
+     */
     public int itemOffset() {
         return itemOffset;
     }
 
-    /** Names a chunk with a healthy segment of the last item's extent. */
+    /** Adds a chunk that holds a healthy segment of the last item's extent. */
     public void source(final int chunk) {
         sources.addInt(chunk);
     }
 
-    /** Names a chunk that the last item must not use. */
+    /** Adds a chunk that the last item must not use. */
     public void exclude(final int chunk) {
         exclude.addInt(chunk);
     }
 
-    /** Ends the request: length without the SBE header, bytes. */
+    /** Completes the message, and returns its length in bytes without the SBE message header. */
     public int encodedLength() {
         closeItem();
         requireNonNull(items).resetCountToIndex();

@@ -16,35 +16,44 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Reads the file that holds secrets, as servers, clients and {@code stowage init} know it: lines like {@code EXTENT_MANAGER=<hex>}, comments behind {@code #}. A member of a
- * cluster may have one of its own, {@code MEMBER-0=<hex>}. Of several secrets of one owner each is accepted, and the first is used. Only the file's owner may read it;
- * a looser file is refused, because everybody on the machine may have read it already.
+ * Parses the secrets file that {@code stowage init} writes for servers and clients. It has lines such as
+ * {@code EXTENT_MANAGER=<hex>}, or {@code MEMBER-0=<hex>} for a single cluster member, and {@code #} starts a comment.
+ * If a role has several secrets, all are accepted, and the first is used to authenticate.
+ *
+ * <p>A file that other users can access is refused, because its secrets may already have been read.
  */
 public final class SecretsReader {
-    /** Shortest secret that is accepted, bytes. */
+    /** The minimum length of a secret, in bytes. */
     public static final int MIN_LENGTH = 16;
 
-    /** Owner of the secret of a single member: its number follows. */
+    /** The key prefix for the secret of a single member; the member id follows it. */
     public static final String OF_MEMBER = Role.MEMBER.name() + '-';
 
     private static final Set<PosixFilePermission> OWNER_ONLY =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
-    /** Comments, and what editors leave: blanks of every kind, marks that cannot be seen, quotes. No secret and no role has any. */
+    /**
+     * Matches comments and editor artefacts: Unicode spaces, invisible format characters and quotes. None of them can
+     * occur in a secret or role.
+     */
     private static final Pattern NOISE = Pattern.compile("#.*|[\\p{Z}\\p{Cf}\\p{Pi}\\p{Pf}\"']");
 
     private static final Pattern MEMBER = Pattern.compile(OF_MEMBER + "\\d{1,9}");
 
-    /** The one in use, and those that are on their way in and out: each costs the check of a proof. */
+    /**
+     * The maximum number of secrets for one role or member. It allows for rotation, but is small because each costs a
+     * proof check during authentication.
+     */
     private static final int MOST_OF_ONE = 4;
 
     private SecretsReader() {}
 
     /**
-     * Reads the secrets.
+     * Reads a secrets file.
      *
-     * @return the secrets by their owner, which is the name of a {@link Role} or that of a member; at least one.
-     * @throws IOException if it is missing, readable by others, or not well formed; the message says what to do.
+     * @return the secrets by {@link Role} name or member key; never empty.
+     * @throws IOException if the file is missing, accessible to other users, or malformed; the message gives the
+     *     remedy.
      */
     public static Map<String, List<byte[]>> read(final Path file) throws IOException {
         final Map<String, List<byte[]>> byOwner = new HashMap<>();
@@ -123,7 +132,7 @@ public final class SecretsReader {
         if (MEMBER.matcher(name).matches()) {
             return name;
         }
-        // What is as long as a secret may be one, on the wrong side: it is not for a log.
+        // A name this long may be a secret on the wrong side of the '=', so keep it out of the message.
         final boolean mayBeSecret = name.length() >= 2 * MIN_LENGTH;
         throw new IOException(
                 where + (mayBeSecret ? "expected a role before the '='" : "there is no role '" + name + "'")

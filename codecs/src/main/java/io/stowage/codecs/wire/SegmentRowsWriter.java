@@ -10,8 +10,8 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes {@code RemoveExtents} and {@code UpdateProvision}: both name segments by chunk and space class. Reusable; allocates nothing. Not
- * thread-safe.
+ * Encodes {@code RemoveExtents} and {@code UpdateProvision}, which both list segments by chunk and space class.
+ * Reusable; does not allocate. Not thread-safe.
  */
 public final class SegmentRowsWriter {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -24,10 +24,10 @@ public final class SegmentRowsWriter {
     private int rowOffset;
 
     /**
-     * Begins a message without rows, at offset 0 of a buffer.
+     * Starts a message without rows, at offset 0 of a buffer.
      *
-     * @param isRemoval whether the segments are gone; else they became thin.
-     * @return the header, to be filled by the sender.
+     * @param isRemoval true if the segments were removed, false if they became thin.
+     * @return the command header, for the caller to fill in.
      */
     public CommandHeaderEncoder wrap(final MutableDirectBuffer buffer, final boolean isRemoval, final long version) {
         this.isRemoval = isRemoval;
@@ -46,7 +46,7 @@ public final class SegmentRowsWriter {
     /**
      * Adds a row.
      *
-     * @param spaceClass number of {@link SpaceClasses}; a segment that became thin was thick.
+     * @param spaceClass the {@link SpaceClasses} number; for segments that became thin, their previous thick class.
      */
     public void row(final int chunk, final int spaceClass, final long segments, final long bytes) {
         if (isRemoval) {
@@ -70,12 +70,12 @@ public final class SegmentRowsWriter {
         }
     }
 
-    /** Where the last row begins in the buffer, for whoever must write there what no setter takes. */
+    /** Returns the buffer offset of the last row, for callers that must write values that the setters do not accept. */
     public int rowOffset() {
         return rowOffset;
     }
 
-    /** Ends the message: length without the SBE header, bytes. */
+    /** Completes the message, and returns its length in bytes without the SBE message header. */
     public int encodedLength() {
         if (isRemoval) {
             requireNonNull(removed).resetCountToIndex();

@@ -7,27 +7,30 @@ import java.security.MessageDigest;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The proof by which a client shows that it knows the secret of its role, without sending it. */
+/**
+ * Computes the challenge response with which a client proves that it knows its role's secret, without sending the
+ * secret.
+ */
 public final class SessionProof {
-    /** Length of a proof, bytes. */
+    /** The length of a proof, in bytes. */
     public static final int LENGTH = 32;
 
-    /** Length of a nonce, bytes. */
+    /** The length of a challenge's nonce, in bytes. */
     public static final int NONCE_LENGTH = 32;
 
     private static final String ALGORITHM = "HmacSHA256";
 
-    /** To find and make one costs more than a proof does. */
+    /** One cached {@code Mac} for each thread, because creating one costs more than computing a proof. */
     private static final ThreadLocal<Mac> OF_THREAD = ThreadLocal.withInitial(SessionProof::firstMac);
 
     private SessionProof() {}
 
     /**
-     * Computes the proof: HMAC-SHA-256 over nonce, session id, role and sender, integers little endian.
+     * Computes the proof: the HMAC-SHA-256 of nonce, session id, role and sender, with little-endian integers.
      *
-     * @param nonce  of the challenge, {@link #NONCE_LENGTH} bytes.
-     * @param sender id of the extent manager or chunk, 0 for the others.
-     * @return {@link #LENGTH} bytes.
+     * @param nonce the challenge's nonce, {@link #NONCE_LENGTH} bytes long.
+     * @param sender the id of the extent manager or chunk; 0 for other roles.
+     * @return the proof, {@link #LENGTH} bytes long.
      */
     public static byte[] compute(
             final byte[] secret, final byte[] nonce, final long sessionId, final int role, final int sender) {
@@ -37,7 +40,7 @@ public final class SessionProof {
         return keyed(OF_THREAD.get(), secret).doFinal(message.array());
     }
 
-    /** An HMAC for the caller to keep. */
+    /** Returns a new HMAC-SHA-256 instance with the given key, which the caller owns. */
     static Mac newMac(final byte[] key) {
         try {
             return keyed((Mac) OF_THREAD.get().clone(), key);

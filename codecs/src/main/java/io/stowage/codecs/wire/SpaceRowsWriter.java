@@ -13,8 +13,8 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes {@code ReportSpaceRows} and {@code SpaceDelta}: their rows begin with the same fields, of which those of a delta have a sign. Reusable; allocates
- * nothing. Not thread-safe.
+ * Encodes {@code ReportSpaceRows} and {@code SpaceDelta}. Their rows start with the same fields, which are signed in a
+ * delta. Reusable; does not allocate. Not thread-safe.
  */
 public final class SpaceRowsWriter {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -26,10 +26,10 @@ public final class SpaceRowsWriter {
     private int rowOffset;
 
     /**
-     * Begins a message without rows, at offset 0 of a buffer.
+     * Starts a message without rows, at offset 0 of a buffer.
      *
-     * @param isDelta whether the rows are changes, not those of a report.
-     * @return the header, to be filled by the sender.
+     * @param isDelta true for a delta, false for the rows of a full report.
+     * @return the command header, for the caller to fill in.
      */
     public CommandHeaderEncoder wrap(final MutableDirectBuffer buffer, final boolean isDelta, final long version) {
         rows = Blank.message(encoder, buffer, messageHeader).rowsCount(RowsEncoder.countMaxValue());
@@ -48,8 +48,8 @@ public final class SpaceRowsWriter {
     /**
      * Adds a row.
      *
-     * @param spaceClass number of {@link SpaceClasses}.
-     * @return what the row adds to the checksum of a report.
+     * @param spaceClass the {@link SpaceClasses} number.
+     * @return the row's contribution to the checksum of a report.
      */
     public long row(
             final int chunk,
@@ -84,7 +84,10 @@ public final class SpaceRowsWriter {
                         ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Sets the prefetched segments of the last row, which must be that of a report. They need {@link ReportChecksum#ofPrefetched}. */
+    /**
+     * Sets the prefetched segments of the last row, which must belong to a report. The caller must add
+     * {@link ReportChecksum#ofPrefetched} to the checksum.
+     */
     public void prefetched(final long segments, final long bytes) {
         if (rowLength == RowsEncoder.sbeBlockLength()) {
             throw new IllegalStateException("a delta has no prefetched segments");
@@ -100,12 +103,12 @@ public final class SpaceRowsWriter {
                 ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Where the last row begins in the buffer, for whoever must write there what no setter takes. */
+    /** Returns the buffer offset of the last row, for callers that must write values that the setters do not accept. */
     public int rowOffset() {
         return rowOffset;
     }
 
-    /** Ends the message: length without the SBE header, bytes. */
+    /** Completes the message, and returns its length in bytes without the SBE message header. */
     public int encodedLength() {
         requireNonNull(rows).resetCountToIndex();
         return encoder.encodedLength();

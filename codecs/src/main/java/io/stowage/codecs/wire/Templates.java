@@ -2,7 +2,9 @@ package io.stowage.codecs.wire;
 
 import io.stowage.codecs.RemoveEmDecoder;
 
-/** What the number of a message tells: the schema keeps a range for each kind. Allocates nothing. */
+/**
+ * Classifies messages by their SBE template id; the schema reserves a range of ids for each kind. Does not allocate.
+ */
 public final class Templates {
     private static final int FIRST_COMMAND = 20;
     private static final int FIRST_ABOUT_SPACE = 50;
@@ -15,34 +17,34 @@ public final class Templates {
 
     private Templates() {}
 
-    /** Whether it changes the state: true for what clients send and the log keeps. */
+    /** Returns whether a message is a client command, which changes the state and is written to the log. */
     public static boolean isCommand(final int templateId) {
         return templateId >= FIRST_COMMAND && templateId < FIRST_OF_MEMBERS;
     }
 
-    /** Whether it is a command of extent managers: true for what they alone send, or somebody who acts for one. */
+    /** Returns whether a message is a command that only an extent manager sends, or an operator on its behalf. */
     public static boolean isOfExtentManagers(final int templateId) {
         return templateId >= FIRST_ABOUT_SPACE
                 && templateId < FIRST_OF_CONTROL
                 && templateId != RemoveEmDecoder.TEMPLATE_ID;
     }
 
-    /** Whether it only asks: true for what is answered from the state and not kept. */
+    /** Returns whether a message is a query, which only reads the state and is not journaled. */
     public static boolean isQuery(final int templateId) {
         return templateId >= FIRST_QUERY && templateId < FIRST_REPLY;
     }
 
-    /** Whether it answers a command or a query: false for events, too. */
+    /** Returns whether a message is a reply to a command or query. Events are not replies. */
     public static boolean isReply(final int templateId) {
         return templateId >= FIRST_REPLY && templateId < FIRST_EVENT;
     }
 
-    /** Whether the server sends it unasked. */
+    /** Returns whether a message is an event, which the server sends without a request. */
     public static boolean isEvent(final int templateId) {
         return templateId >= FIRST_EVENT && templateId < FIRST_HOST_ENTRY;
     }
 
-    /** Whether the host itself writes it into the log: true for entries that no client sends. */
+    /** Returns whether a message is a log entry that the server itself writes and no client sends. */
     public static boolean isHostEntry(final int templateId) {
         return templateId >= FIRST_HOST_ENTRY;
     }

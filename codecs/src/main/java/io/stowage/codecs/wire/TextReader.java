@@ -14,12 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Reads text that people and their editors wrote: UTF-8, or UTF-16 as Windows saves it, with a byte-order mark or without. Bytes that
- * are neither are refused with the number of their line: guessing a code page would change names in silence. Hands on what has
- * arrived without waiting for more, so that it serves standard input too. Not thread-safe.
+ * A reader for hand-edited text that detects UTF-8 or UTF-16, with or without a byte-order mark. Invalid bytes cause an
+ * error with the line number, because guessing a code page could silently alter names. It returns the available input
+ * without waiting for more, so it also suits standard input. Not thread-safe.
  */
 public final class TextReader extends Reader {
-    /** The most that a small file may hold. */
+    /** The maximum number of characters in a file passed to {@link #read(Path)}. */
     public static final int MAX_CHARACTERS = 1 << 20;
 
     private static final int BUFFER_BYTES = 8_192;
@@ -38,24 +38,25 @@ public final class TextReader extends Reader {
     }
 
     /**
-     * Reads a stream.
+     * Creates a reader that detects a stream's encoding.
      *
-     * @param in of bytes; closed with the reader.
-     * @return reader that fails at a line that is no text, and says which.
+     * @param in the stream, which is closed with the reader.
+     * @return a reader that throws on invalid bytes, with their line number.
      */
     public static BufferedReader of(final InputStream in) {
-        // Its buffer always has room for the two halves of a character beyond the first 65,536.
+        // The buffer guarantees space for both halves of a surrogate pair.
         return new BufferedReader(new TextReader(in));
     }
 
     /**
-     * Reads a small file. One that holds much is another file by mistake, and is refused before it fills the memory.
+     * Reads a small text file completely. A large file was probably named by mistake, and is refused before it exhausts
+     * the memory.
      *
-     * @return its text, with {@code \n} as the end of each line.
-     * @throws IOException if it cannot be read, is no text or has more than {@link #MAX_CHARACTERS}, saying why.
+     * @return the text, with all line endings converted to {@code \n}.
+     * @throws IOException if the file cannot be read, is not valid text, or is longer than {@link #MAX_CHARACTERS}.
      */
     public static String read(final Path file) throws IOException {
-        // Its length is not asked for: a pipe or a device has none.
+        // Don't rely on the file size: a pipe or device has none.
         final StringBuilder text = new StringBuilder();
         final char[] part = new char[PART_CHARACTERS];
         try (Reader reader = new TextReader(Files.newInputStream(file))) {
@@ -79,7 +80,7 @@ public final class TextReader extends Reader {
             final CoderResult result = decoder.decode(bytes, chars, isAtEnd);
             final int count = chars.position();
             if (count > 0) {
-                // A fault behind them is found again by the next call.
+                // Return the valid characters first; the next call reports any error that follows them.
                 countLines(target, offset, count);
                 return count;
             }
@@ -103,7 +104,7 @@ public final class TextReader extends Reader {
         in.close();
     }
 
-    /** Finds out how the text is written, and steps over its byte-order mark. */
+    /** Detects the encoding and skips any byte-order mark, on the first call only. */
     private void begin() throws IOException {
         if (isBegun) {
             return;
@@ -118,7 +119,10 @@ public final class TextReader extends Reader {
         }
     }
 
-    /** More bytes are waited for only where those that came say too little; an empty line is an answer by itself. */
+    /**
+     * Returns whether more bytes are needed to detect the encoding. A lone newline is enough, so that an empty line of
+     * interactive input does not block.
+     */
     private boolean isBeginOfMark() {
         return switch (bytes.remaining()) {
             case 0 -> true;
@@ -128,7 +132,10 @@ public final class TextReader extends Reader {
         };
     }
 
-    /** Of what we read the first character is in ASCII, so that a zero beside it tells UTF-16. */
+    /**
+     * Detects the encoding from the first two bytes. The first character of any expected input is ASCII, so an adjacent
+     * zero byte indicates UTF-16 even without a byte-order mark.
+     */
     private Charset charset() {
         if (isMark(StandardCharsets.UTF_16LE) || (at(0) > 0 && at(1) == 0)) {
             return StandardCharsets.UTF_16LE;
@@ -148,7 +155,7 @@ public final class TextReader extends Reader {
         return String.valueOf(BYTE_ORDER_MARK).getBytes(charset);
     }
 
-    /** A byte as a number, -1 behind the last. */
+    /** Returns the unsigned value of a buffered byte, or -1 if the index is past the end. */
     private int at(final int index) {
         return index < bytes.remaining() ? Byte.toUnsignedInt(bytes.get(bytes.position() + index)) : -1;
     }

@@ -1,8 +1,8 @@
 /**
- * What both ends of the wire must compute alike: protocol constants, addresses, names, checksums and proofs; and the writers of the
- * messages that many send.
+ * Wire protocol code that clients and servers share: constants, addresses, checksums and authentication proofs, and
+ * encoders for messages that several modules send.
  *
- * <p>Everybody may use it. The generated flyweights stand in {@code io.stowage.codecs}.
+ * <p>Any module may depend on it. The generated SBE flyweights are in {@code io.stowage.codecs}.
  */
 @NullMarked
 package io.stowage.codecs.wire;
