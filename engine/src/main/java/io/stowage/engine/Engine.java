@@ -34,11 +34,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The deterministic state machine: the same log gives the same bytes, on any host, forever.
+ * The deterministic state machine: the same log always produces the same state and replies, on any host.
  *
- * <p>Single-threaded: one thread calls it, and sees the replies on the same thread before the call returns. Bad input is
- * answered with a result code and changes nothing; the only exceptions that leave are {@link InvariantViolation}
- * and {@link UnknownLevelException}, after which the engine must not be used any more. The steady state allocates nothing.
+ * <p>It is single-threaded, and delivers replies on the calling thread before the call returns. Bad input gets a result
+ * code and changes nothing. Applying an entry throws only {@link InvariantViolation} or {@link UnknownLevelException},
+ * after which the engine must not be used. It does not allocate in the steady state.
  */
 public final class Engine implements AutoCloseable {
 
@@ -51,15 +51,16 @@ public final class Engine implements AutoCloseable {
     private long timestampMs;
     private long commandCount;
 
-    /** Takes all memory and starts empty, as a log begins: at the first level of the rules. */
+    /** Creates an empty engine at feature level 1, where every log begins, and allocates all of its memory. */
     public Engine(final Limits limits) {
         this(limits, RulesLevel.V0_1);
     }
 
     /**
-     * Takes all memory and starts empty, at a level of the rules: for simulations and benchmarks, whose logs no released version wrote.
+     * Creates an empty engine at the given feature level, and allocates all of its memory. For simulations and
+     * benchmarks, which do not replay logs of released versions.
      *
-     * @param level of {@link RulesLevel}.
+     * @param level a {@link RulesLevel} constant.
      */
     public Engine(final Limits limits, final int level) {
         final Replies replies = new Replies();
@@ -72,11 +73,11 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Applies one entry of the log.
+     * Applies one log entry.
      *
-     * @param entryPosition    in the log, after the entry; grows from entry to entry.
-     * @param entryTimestampMs time of the entry by the log's clock, milliseconds.
-     * @param sessionId        session that sent the command; 0: the host.
+     * @param entryPosition the log position after the entry; must increase with each entry.
+     * @param entryTimestampMs the entry's log time.
+     * @param sessionId the session that sent the command, or 0 for the server itself.
      */
     public void onEntry(
             final long entryPosition,
@@ -98,13 +99,14 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Applies one entry of the log as {@link #onEntry} does, and tells how it was decided. For engines that replay a log.
+     * Applies one log entry like {@link #onEntry}, and returns a trace of its placement decisions. For engines that
+     * replay a log.
      *
-     * @param entryPosition    in the log, after the entry; grows from entry to entry.
-     * @param entryTimestampMs time of the entry by the log's clock, milliseconds.
-     * @param sessionId        session that sent the command; 0: the host.
-     * @param extent           of each item, from 0: the one whose runners-up are wanted.
-     * @throws IllegalArgumentException if the entry is no reservation; it was not applied then.
+     * @param entryPosition the log position after the entry; must increase with each entry.
+     * @param entryTimestampMs the entry's log time.
+     * @param sessionId the session that sent the command, or 0 for the server itself.
+     * @param extent the index, within each item, of the extent whose runner-up chunks are listed.
+     * @throws IllegalArgumentException if the entry is not a reservation; it is then not applied.
      */
     public Explanation explain(
             final long entryPosition,
@@ -114,7 +116,7 @@ public final class Engine implements AutoCloseable {
             final int offset,
             final int length,
             final long extent) {
-        commands.speculation().forget(); // what was chosen ahead was not traced
+        commands.speculation().forget(); // A precomputed placement has no trace.
         final Explainer explainer = new Explainer(tables, candidates, commands.placement(), extent);
         explainer.read(buffer, offset, length);
         commands.placement().trace(explainer);
@@ -127,21 +129,21 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * To be called when nobody waits: chooses the chunks of an extent ahead, which is likely to be asked for next. An entry that asks for it is decided
-     * sooner. Every reply and every byte of the state are the same whether or not, and whenever, this is called.
+     * Precomputes the placement of the extent that is likely to be requested next, to reduce that request's latency.
+     * Call it when idle. It never affects replies or state.
      *
-     * @return whether an extent was chosen just now; once after each entry at most.
+     * @return whether this call computed a placement, which happens at most once after each entry.
      */
     public boolean speculate() {
         return commands.speculation().choose();
     }
 
     /**
-     * Answers a keepalive that would change nothing but the time at which its chunk was heard; changes nothing. The host keeps in mind who was heard, and
-     * tells it by a {@code ChunksHeard} before the next {@code Tick}.
+     * Answers a keepalive without a log entry, if it would only update its chunk's last-seen time. The state does not
+     * change: the caller must remember these chunks and log them in a {@code ChunksHeard} before the next {@code Tick}.
      *
-     * @param buffer with a frame for this cluster, whose sender was checked.
-     * @return row of the chunk; -1: there was no answer, and the frame belongs into the log.
+     * @param buffer holds a frame whose cluster ID and sender have been checked.
+     * @return the chunk's row, or -1 if the frame was not answered and must be logged.
      */
     public int answerQuietly(
             final long sessionId, final DirectBuffer buffer, final int offset, final int length, final ReplySink sink) {
@@ -157,40 +159,47 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Tells who has not agreed to the newest level of the rules: for the status alone, and no part of the state.
+     * Sets the members that have not agreed to the newest feature level. Used only for status replies; not part of the
+     * state.
      *
-     * @param members a bit for each member, from the lowest in the order of their numbers; a server that stands alone: the highest bit.
+     * @param members one bit per member, lowest first in order of member ID; the highest bit for a standalone server.
      */
     public void levelHeldBy(final long members) {
         queries.levelHeldBy(members);
     }
 
-    /** Tells that the disk of this host is nearly full: for operators alone, and no part of the state. A server that stands alone is member -1. */
+    /**
+     * Records a fault: this server's disk is nearly full. It is shown to operators and is not part of the state. A
+     * standalone server passes member -1.
+     */
     public void noteFullDisk(final int member, final byte[] directory, final long neededBytes, final long freeBytes) {
         tables.troubles.noteFullDisk(member, timestampMs, directory, neededBytes, freeBytes);
     }
 
-    /** The disk of this host has room. */
+    /** Clears the fault recorded by {@link #noteFullDisk}. */
     public void settleFullDisk(final int member) {
         tables.troubles.settle(TroubleKind.SERVER_DISK_FULL, member);
     }
 
-    /** Names who adds the host's own troubles to an empty list, each time that troubles are asked for: no part of the state. */
+    /**
+     * Sets the callback that adds the server's own faults to an empty list on each fault query. They are not part of
+     * the state.
+     */
     public void troublesOfHost(final Consumer<Troubles> host) {
         queries.troublesOfHost(host);
     }
 
-    /** Names who writes the rows of the members' status, each time that it is asked for: no part of the state. */
+    /** Sets the callback that writes the reply rows of each member status query. They are not part of the state. */
     public void memberStatusOfHost(final Consumer<MemberStatusReplyEncoder> host) {
         queries.memberStatusOfHost(host);
     }
 
-    /** Whether a message asks and changes nothing: true for queries, which are not logged. */
+    /** Returns whether the message is a query, which changes nothing and is not logged. */
     public static boolean isQuery(final int templateId) {
         return Templates.isQuery(templateId);
     }
 
-    /** Which message a frame is: template id, or -1 if the frame is too short or of another schema. */
+    /** Returns the frame's template ID, or -1 if the frame is too short or of another schema. */
     public static int templateId(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH
                 || Frame.schemaId(buffer, offset) != MessageHeaderDecoder.SCHEMA_ID) {
@@ -199,57 +208,60 @@ public final class Engine implements AutoCloseable {
         return Frame.templateId(buffer, offset);
     }
 
-    /** Whether the cluster has an identity: true once a ClusterStart was applied. */
+    /** Returns whether a {@code ClusterStart} has been applied, which gives the cluster its ID. */
     public boolean isStarted() {
         return tables.cluster.isStarted();
     }
 
-    /** {@return the id from which on new chunks get theirs} */
+    /** {@return the lowest ID that a new chunk can get} */
     public int nextChunkId() {
         return tables.cluster.peekChunkId();
     }
 
-    /** By which rules the log is decided now: level of {@link RulesLevel}. */
+    /** Returns the current feature level, a {@link RulesLevel} constant. */
     public int level() {
         return tables.cluster.level();
     }
 
-    /** High half of the cluster's UUID: 64 bits. */
+    /** Returns the high 64 bits of the cluster's UUID. */
     public long clusterHigh() {
         return tables.cluster.clusterHigh();
     }
 
-    /** Low half of the cluster's UUID: 64 bits. */
+    /** Returns the low 64 bits of the cluster's UUID. */
     public long clusterLow() {
         return tables.cluster.clusterLow();
     }
 
-    /** Position of the last entry applied: bytes of the log. */
+    /** Returns the log position after the last applied entry, in bytes. */
     public long position() {
         return position;
     }
 
-    /** Time of the last entry applied, milliseconds. */
+    /** Returns the log time of the last applied entry. */
     public long timestampMs() {
         return timestampMs;
     }
 
-    /** Entries applied since the log began. */
+    /** Returns the number of entries applied since the log began. */
     public long commands() {
         return commandCount;
     }
 
-    /** Off-heap memory of all tables, bytes. */
+    /** Returns the off-heap memory allocated for all tables. */
     public long memoryBytes() {
         return tables.memory.allocatedBytes();
     }
 
-    /** The memory itself, for a host that wants it locked: read-only views of all of it, valid until {@link #close()}. */
+    /**
+     * Returns read-only views of all off-heap memory, so that the server can lock it in RAM. They are valid until
+     * {@link #close()}.
+     */
     public List<MemorySegment> memory() {
         return tables.memory.segments();
     }
 
-    /** Tells how full each table is, in the order of a snapshot. */
+    /** Passes the row usage of each table to the visitor, in snapshot order. */
     public void visitTables(final TableVisitor visitor) {
         for (int i = 0; i < tables.all.size(); i++) {
             final RowTable table = tables.all.get(i);
@@ -258,38 +270,24 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Tells what each extent manager has reported: nothing that is only reserved.
-     *
-     * @param visitor to tell, one extent manager after the other.
+     * Passes the space that each extent manager has reported to the visitor, grouped by extent manager. Reservations
+     * are not included.
      */
     public void visitHoldings(final HoldingVisitor visitor) {
         tables.spaceRows.visit(tables.ems, tables.chunks, visitor);
     }
 
-    /**
-     * Tells which repositions run, as far as extent managers have not said that they ended.
-     *
-     * @param visitor to tell, one extent manager after the other.
-     */
+    /** Passes each reposition whose end has not been reported to the visitor, grouped by extent manager. */
     public void visitRepositions(final RepositionVisitor visitor) {
         tables.repositions.visit(tables.ems, tables.chunks, visitor);
     }
 
-    /**
-     * Tells what extent managers may run without a reservation.
-     *
-     * @param visitor to tell, one extent manager after the other.
-     */
+    /** Passes the quotas for operations that need no reservation to the visitor, grouped by extent manager. */
     public void visitQuotas(final QuotaVisitor visitor) {
         tables.quotas.visit(tables.ems, tables.chunks, visitor);
     }
 
-    /**
-     * Hash over every fact in every table; what is staged by reports that are still arriving, the position and the time
-     * do not count.
-     *
-     * @return 64 bits.
-     */
+    /** Returns a 64-bit hash of the tables. It excludes partly received reports, the log position and the log time. */
     public long stateHash() {
         return tables.hash();
     }
@@ -305,19 +303,19 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Hands out a snapshot of all there is at the current position.
+     * Writes a snapshot of the whole state at the current position.
      *
-     * @param sink to take its bytes, in order.
+     * @param sink receives the snapshot's bytes in order.
      */
     public void snapshot(final SnapshotSink sink) {
         new SnapshotTaker().take(tables, position, timestampMs, commandCount, sink);
     }
 
     /**
-     * Puts a snapshot in place of all there is. Entries after its position can be applied next.
+     * Replaces the whole state with a snapshot. The entries after the snapshot's position can be applied next.
      *
-     * @param source with its bytes.
-     * @throws IllegalArgumentException if it is damaged, of another format, or larger than the limits; the engine must then be closed.
+     * @throws IllegalArgumentException if the snapshot is damaged, has an unsupported format or exceeds the limits; the
+     *     engine must then be closed.
      */
     public void load(final DirectBuffer source, final int offset, final int length) {
         final SnapshotLoader loader = new SnapshotLoader(source, offset, length);
@@ -330,23 +328,23 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Forgets where the members of the cluster are, and lets lists begin anew: for a host that gives this state to other members. No entry of a
-     * log says so, so it is for where a log begins.
+     * Clears the member list and its generation, so that this state can seed a cluster with different members. The
+     * change is not logged, so call this only at the start of a new log.
      */
     public void forgetMemberList() {
         tables.members.clear();
     }
 
     /**
-     * Recomputes every sum that is kept incrementally.
+     * Recomputes and checks every incrementally maintained total.
      *
-     * @throws InvariantViolation if one does not agree.
+     * @throws InvariantViolation if a total is wrong.
      */
     public void verify() {
         commands.verify();
     }
 
-    /** Whether a node that the filter means is in maintenance. Looks at all nodes, and allocates. */
+    /** Returns whether any node that matches the filter is in maintenance. Scans all nodes, and allocates. */
     public boolean isInMaintenance(final NodeFilter filter) {
         final NodeTable nodes = tables.nodes;
         final UnsafeBuffer name = new UnsafeBuffer(new byte[Names.LENGTH]);
@@ -361,12 +359,15 @@ public final class Engine implements AutoCloseable {
         return false;
     }
 
-    /** Generation of the member list in force; 0: there is none. */
+    /** Returns the generation of the current member list, or 0 if there is none. */
     public long memberListGeneration() {
         return tables.members.generation();
     }
 
-    /** The member list in force: the host of each member, empty where its own name leads to it. Allocates. */
+    /**
+     * Returns a new map from member ID to host in the current member list. An empty host means that the member is
+     * reached by its own name.
+     */
     public SortedMap<Integer, String> memberHosts() {
         final SortedMap<Integer, String> hosts = new TreeMap<>();
         final UnsafeBuffer host = new UnsafeBuffer(new byte[HostText.LENGTH]);

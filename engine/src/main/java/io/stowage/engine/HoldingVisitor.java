@@ -1,13 +1,13 @@
 package io.stowage.engine;
 
-/** Is told what extent managers have reported. */
+/** Receives the space that extent managers have reported. */
 @FunctionalInterface
 public interface HoldingVisitor {
     /**
-     * What one of them has on a chunk.
+     * Receives one extent manager's totals for a chunk and space class.
      *
-     * @param spaceClass tier, provision and priority, as {@code SpaceClass} puts them together.
-     * @param rxSegments that are on their way to it.
+     * @param spaceClass the tier, provision and priority, as encoded by {@code SpaceClass}.
+     * @param rxSegments the number of segments being copied to the chunk.
      */
     void onHolding(int em, int chunk, int spaceClass, int segments, long bytes, int rxSegments, long rxBytes);
 }

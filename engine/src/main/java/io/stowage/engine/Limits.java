@@ -1,13 +1,13 @@
 package io.stowage.engine;
 
 /**
- * How much the engine holds at most. All memory is taken from these at start; beyond a limit a command is refused with
- * {@code BUSY / LIMIT_REACHED} and the limit.
+ * The capacities of the engine's tables. They determine the memory allocated at startup. A command that would exceed
+ * one is refused with {@code BUSY / LIMIT_REACHED} and the limit.
  *
- * @param domains         zones, racks and bricks together.
- * @param spaceRows       rows of all reports together: one for each extent manager, chunk and space class in use.
- * @param stagedRows      rows of all reports that are arriving at the same time.
- * @param reservationRows rows of open reservations: one for each extent manager, space version, chunk and space class.
+ * @param domains the total of zones, racks and bricks.
+ * @param spaceRows the rows of all applied reports: one per extent manager, chunk and space class in use.
+ * @param stagedRows the rows of all reports being received at the same time.
+ * @param reservationRows the rows of open reservations: one per extent manager, space version, chunk and space class.
  */
 public record Limits(
         int nodes,
@@ -18,34 +18,36 @@ public record Limits(
         int spaceRows,
         int stagedRows,
         int reservationRows) {
-    /** Most chunks that any configuration may ask for. */
+    /** Upper bound for the configured number of chunks. */
     public static final int MAX_CHUNKS = 1 << 17;
 
-    /** Most extent managers that any configuration may ask for. */
+    /** Upper bound for the configured number of extent managers. */
     public static final int MAX_EXTENT_MANAGERS = 1 << 10;
 
-    /** Space versions of one extent manager that may hold reservations at the same time. */
+    /** Maximum number of space versions with open reservations, per extent manager. */
     public static final int VERSIONS_IN_FLIGHT = 8;
 
-    /** Segments of an extent, replicas or k+m. */
+    /** Maximum width of an extent: its replicas, or its k+m shards. */
     public static final int MAX_SEGMENTS_PER_EXTENT = 32;
 
-    /** Segments of an extent that stand somewhere while one is placed: those that exist and those that are asked for. */
+    /** Maximum number of segments that placement tracks for one extent: the existing ones plus the requested ones. */
     public static final int MAX_PLACED = 2 * MAX_SEGMENTS_PER_EXTENT;
 
-    /** Items of one request. */
     public static final int MAX_ITEMS_PER_REQUEST = 4_096;
 
-    /** Segments that one request may ask for, over all its items, or sources that it may have ranked: as many as a group of a reply can hold. */
+    /**
+     * Maximum number of segments, or of sources to rank, over all items of a request. It is the capacity of a repeating
+     * group in the reply.
+     */
     public static final int MAX_SEGMENTS_PER_REQUEST = 65_534;
 
-    /** Members of a cluster. */
+    /** Maximum number of members in a cluster. */
     public static final int MAX_MEMBERS = 16;
 
-    /** Largest capacity of a tier of a chunk, and of a row of a report, bytes. */
+    /** Maximum capacity of one tier of a chunk, and maximum bytes in one report row. */
     public static final long MAX_BYTES = 1L << 48;
 
-    /** Checks the limits. */
+    /** Checks that each limit is within its range. */
     public Limits {
         require("nodes", nodes, MAX_CHUNKS);
         require("domains", domains, 1 << 20);
@@ -57,21 +59,20 @@ public record Limits(
         require("reservation-rows", reservationRows, 20_000_000);
     }
 
-    /** Room for a mid-sized cluster: 16,384 chunks, 128 extent managers, a million rows; about 180 MiB. */
+    /**
+     * Returns limits for a mid-sized cluster: 16,384 chunks, 128 extent managers and a million space rows. They need
+     * about 180 MiB.
+     */
     public static Limits defaults() {
         return new Limits(16_384, 16_384, 64, 16_384, 128, 1 << 20, 1 << 18, 1 << 18);
     }
 
-    /** Room for tests and scenarios: 1,024 chunks, 32 extent managers; a few MiB. */
+    /** Returns limits for tests and scenarios: 1,024 chunks and 32 extent managers. They need a few MiB. */
     public static Limits small() {
         return new Limits(1_024, 1_024, 16, 1_024, 32, 1 << 15, 1 << 14, 1 << 15);
     }
 
-    /**
-     * The same with another number of extent managers.
-     *
-     * @param count at most.
-     */
+    /** Returns a copy with a different maximum number of extent managers. */
     public Limits withExtentManagers(final int count) {
         return new Limits(nodes, domains, pools, chunks, count, spaceRows, stagedRows, reservationRows);
     }

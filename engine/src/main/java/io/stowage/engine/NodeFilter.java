@@ -1,12 +1,12 @@
 package io.stowage.engine;
 
-/** Tells a node by what an operator knows it by. */
+/** Selects nodes by ID, name or IP address. */
 @FunctionalInterface
 public interface NodeFilter {
     /**
-     * Whether this node is meant.
+     * Returns whether the node is selected.
      *
-     * @param ipHigh first half of its data IP.
+     * @param ipHigh the high 64 bits of the node's data IP address.
      */
     boolean matches(int id, String name, long ipHigh, long ipLow);
 }

@@ -1,14 +1,14 @@
 package io.stowage.engine;
 
-/** Is told what extent managers may run without a reservation. */
+/** Receives the quotas of extent managers: how many operations they may run concurrently without a reservation. */
 @FunctionalInterface
 public interface QuotaVisitor {
     /**
-     * What one of them may run.
+     * Receives one quota of an extent manager.
      *
-     * @param chunk     id of the lease owner; 0: the whole cluster.
-     * @param bound     the most that it may be running, whatever it has heard.
-     * @param allowance that it has, or will have heard of.
+     * @param chunk the lease owner's ID, or 0 for a cluster-wide quota.
+     * @param bound the most operations that it can be running, whichever allowance it last received.
+     * @param allowance its latest allowance, which it may not have received yet.
      */
     void onQuota(int em, int kind, int chunk, int bound, int allowance);
 }

@@ -4,9 +4,10 @@ import io.stowage.codecs.Role;
 import org.agrona.DirectBuffer;
 
 /**
- * Where the engine's replies and events go. A host publishes them; replay drops them. Called on the engine's thread; the
- * buffer is valid during the call only. What the sink does with a frame never comes back to the engine, which must not be asked anything
- * during the call either: what is answered need not stand in every table yet.
+ * Receives the engine's replies and events. A server publishes them; replay drops them.
+ *
+ * <p>It is called on the engine's thread, and the buffer is valid only during the call. What the sink does with a frame
+ * never affects the engine. The sink must not call the engine, because the tables may not reflect the reply yet.
  */
 public interface ReplySink {
     /** Drops everything. */
@@ -20,18 +21,18 @@ public interface ReplySink {
     };
 
     /**
-     * A reply to one session.
+     * Receives a reply for one session.
      *
-     * @param sessionId session that sent the command; 0: nobody waits.
-     * @param buffer    holding the frame: SBE header and message.
+     * @param sessionId the session that sent the command, or 0 if no client awaits the reply.
+     * @param buffer holds the frame: SBE header and message.
      */
     void onReply(long sessionId, DirectBuffer buffer, int offset, int length);
 
     /**
-     * An event for every open session of a role.
+     * Receives an event for the open sessions of a role.
      *
-     * @param id     of the extent manager or chunk; 0: all of the role.
-     * @param buffer holding the frame: SBE header and message.
+     * @param id the extent manager or chunk to notify, or 0 for all clients of the role.
+     * @param buffer holds the frame: SBE header and message.
      */
     void onEvent(Role role, int id, DirectBuffer buffer, int offset, int length);
 }

@@ -1,13 +1,13 @@
 package io.stowage.engine;
 
-/** Is told what repositions run. */
+/** Receives the running repositions. */
 @FunctionalInterface
 public interface RepositionVisitor {
     /**
-     * One that holds slots.
+     * Receives one reposition that holds slots.
      *
-     * @param destination id of the chunk that is written.
-     * @param sources     ids of the chunks that are read.
+     * @param destination the ID of the chunk being written.
+     * @param sources the IDs of the chunks being read.
      */
     void onReposition(int em, long number, int destination, int[] sources);
 }

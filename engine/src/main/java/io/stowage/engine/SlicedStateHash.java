@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  * Its progress is not part of the state.
  */
 public final class SlicedStateHash {
-    /** Less than a millisecond of work. */
+    /** The default slice size, which takes less than a millisecond to hash. */
     public static final int SLICE_BYTES = 1 << 20;
 
     /** Log time between slices, so that a queue of commands does not wait for all of them. */
@@ -34,7 +34,7 @@ public final class SlicedStateHash {
         this.sliceBytes = sliceBytes;
     }
 
-    /** Starts over, and reads the first slice. True if that completes the hash. */
+    /** Starts a new hash and reads the first slice. Returns true if that completes the hash. */
     public boolean begin() {
         if (tables.cluster.level() < RulesLevel.V0_4) {
             isRunning = false;
@@ -47,18 +47,18 @@ public final class SlicedStateHash {
         return slice();
     }
 
-    /** To be called after each entry; reads a slice if one is due. True if that completes the hash. */
+    /** Reads the next slice if it is due; call this after each entry. Returns true if that completes the hash. */
     public boolean advance() {
         // Log time may go backwards.
         return isRunning && Math.abs(timestampMs.getAsLong() - slicedAtMs) >= PAUSE_MS && slice();
     }
 
-    /** Whether it has begun, and is not complete. */
+    /** Returns whether a hash has begun and is not yet complete. */
     public boolean isRunning() {
         return isRunning;
     }
 
-    /** The hash, once it is complete. */
+    /** Returns the hash, which is valid only once it is complete. */
     public long value() {
         return hash;
     }

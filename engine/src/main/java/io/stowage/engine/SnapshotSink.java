@@ -2,13 +2,13 @@ package io.stowage.engine;
 
 import org.agrona.DirectBuffer;
 
-/** Takes the bytes of a snapshot, in order; the host writes them where it likes. */
+/** Receives the bytes of a snapshot in order, so that the engine does no I/O itself. */
 @FunctionalInterface
 public interface SnapshotSink {
     /**
-     * Takes the next bytes.
+     * Receives the next bytes.
      *
-     * @param buffer with them, valid during the call only.
+     * @param buffer valid only during the call.
      */
     void onBytes(DirectBuffer buffer, int offset, int length);
 }

@@ -1,13 +1,13 @@
 package io.stowage.engine;
 
-/** Is told how full each table is. */
+/** Receives the row usage of each table. */
 @FunctionalInterface
 public interface TableVisitor {
     /**
-     * A table.
+     * Receives the usage of one table.
      *
-     * @param highWater rows up to the highest one that is used or free for use again.
-     * @param capacity  rows at most.
+     * @param highWater the number of rows that are in use or have been freed for reuse.
+     * @param capacity the maximum number of rows.
      */
     void onTable(String name, int rows, int highWater, int capacity);
 }

@@ -1,8 +1,8 @@
 /**
- * The deterministic state machine: log entries in, replies out, everything it knows in off-heap tables.
+ * The deterministic state machine, which turns log entries into replies and keeps its state in off-heap tables.
  *
- * <p>{@link io.stowage.engine.Engine} is the door; hosts use it and nothing below it. The sub-packages hold one
- * capability each. Nothing here reads a clock, a file, a socket or a random source, starts a thread or writes a log.
+ * <p>{@link io.stowage.engine.Engine} is the entry point for servers. Each subpackage has one responsibility. No code
+ * here uses a clock, file, socket, thread, logger or external source of randomness.
  */
 @NullMarked
 package io.stowage.engine;

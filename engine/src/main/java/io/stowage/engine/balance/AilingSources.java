@@ -9,9 +9,13 @@ import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 
 /**
- * How much may leave the chunks whose health score is 0, at feature level 3; later levels have {@link FailingSources}. What they give up becomes free room on their node, and an extent of w segments can use one node for one segment
- * only: beyond a w-th of all free room, it would be lost to new data. So a node is emptied until it has a (w + 1)-th of the room, and nobody is filled
- * above the high-water mark for it. In a large pool with room to spare, that is all.
+ * Limits how much data moves off chunks with health score 0 at feature level 3. Later levels use
+ * {@link FailingSources}.
+ *
+ * <p>Evacuation concentrates free space on one node, but an extent of width w can put only one segment there, so
+ * anything beyond 1/w of the pool's free space is unusable for new data. Evacuation therefore stops when the node has
+ * 1/(w + 1) of the free space, or when the other chunks would exceed the high-water mark. A large pool with spare space
+ * reaches neither limit.
  */
 final class AilingSources {
     private final ChunkTable chunks;
@@ -28,14 +32,17 @@ final class AilingSources {
         order = index.order();
     }
 
-    /** Lowers the targets, by position, of the sources among the ailing chunks; they are at their loads. */
+    /**
+     * Lowers the targets of eligible chunks with health score 0. {@code targets} is indexed by position, and holds the
+     * current loads of these chunks on entry.
+     */
     void lower(final BalanceTargets pool, final long[] targets, final int width) {
         long room = 0;
         long spare = 0;
         for (int position = pool.start(); position < pool.end(); position++) {
             room += roomAt(pool, position);
             spare += pool.role(position) == BalanceRole.SHARES ? roomAt(pool, position) : 0;
-            // Rebuilds and drains need the same room, and come first.
+            // Rebuilds and drains need the same free space, and have priority.
             final boolean goes = pool.role(position) == BalanceRole.LOST || pool.role(position) == BalanceRole.LEAVES;
             room -= goes ? pool.load(position) : 0;
             spare -= goes ? pool.load(position) : 0;

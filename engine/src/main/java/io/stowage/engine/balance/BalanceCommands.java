@@ -16,7 +16,10 @@ import io.stowage.engine.state.SteeringTable.Field;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** What operators say about balance: pause, window, chunks that are left out. None of it holds up a drain. */
+/**
+ * Handles the operator commands that pause balance, set its time window, or exclude a chunk from it. None of them
+ * delays a drain.
+ */
 public final class BalanceCommands {
     private static final int LAST_MINUTE = 24 * 60 - 1;
     private static final int ALL_DAYS = 0x7F;

@@ -23,11 +23,14 @@ import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
 /**
- * The real run: makes a plan each period, one tier of one pool a tick. Each plan starts from what is known, not from the one before, so a failed move, a dead extent manager
- * or new data need no case of their own. Targets are written also while nothing is balanced: a drain fills the chunks that are below them.
+ * Writes a balance plan once per period, processing one tier of one pool per tick.
+ *
+ * <p>Each plan starts from the current loads rather than the previous plan, so failed moves, dead extent managers and
+ * new data need no special handling. Targets are written even while balance is idle, because drains fill the chunks
+ * that are below them.
  */
 public final class BalancePlanner {
-    /** Keeps a product with the largest extent size within a long. */
+    /** Caps the refusal count, so that its product with the largest extent size fits in a long. */
     private static final long MOST_REFUSALS = 1 << 20;
 
     private static final int EARLY_PLANS_PER_PERIOD = 4;
@@ -62,7 +65,7 @@ public final class BalancePlanner {
         isRemoving = tables.chunks::isRemoving;
     }
 
-    /** A tick, from level 3 of the rules on. */
+    /** Continues the current plan, or starts one if it is due. Called on each tick from feature level 3 on. */
     public void onTick(final CommandContext command) {
         final long nowMs = command.timestampMs();
         final long activeMs = nowMs - cluster.pausedMs();
@@ -85,7 +88,7 @@ public final class BalancePlanner {
     }
 
     private boolean begins(final long activeMs) {
-        // A chunk that is away whenever a plan is made would never have its turn.
+        // Plan early when a chunk returns, or one that is unavailable at every regular plan would never be balanced.
         final boolean isEarly = steering.is(Field.IS_ANY_BACK) && steering.is(Field.HAS_MOVES);
         final long periodMs = config.value(Setting.BALANCE_PERIOD_MS) / (isEarly ? EARLY_PLANS_PER_PERIOD : 1);
         if (!steering.is(Field.IS_DUE) && activeMs - steering.get(Field.PLANNED_AT) < periodMs) {
@@ -111,7 +114,10 @@ public final class BalancePlanner {
         }
     }
 
-    /** The next tier of a pool that has capacity, or has lost it during a run. */
+    /**
+     * Returns the first slice (a pool and tier) at or after {@code first} that has capacity or an active run, or
+     * {@code NONE}.
+     */
     private int sliceFrom(final int first) {
         for (int slice = first; slice < pools.highWater() * SpaceClass.TIERS; slice++) {
             final int pool = slice / SpaceClass.TIERS;
@@ -132,7 +138,8 @@ public final class BalancePlanner {
         final boolean learns = cluster.level() >= RulesLevel.V0_4;
         targets.find(pool, tier, isRemoving);
         if (learns && inputs.hasUnconfirmedMoves() && !inputs.hasCopies()) {
-            // Each move holds space at its destination, so all that still count have failed or were given back.
+            // A running move holds space at its destination. None does, so all unconfirmed moves have failed or were
+            // released.
             forgetUnconfirmed(pool, tier, true);
             targets.find(pool, tier, isRemoving);
         }
@@ -155,7 +162,7 @@ public final class BalancePlanner {
                 search.forgetDirections();
             }
         } else if (BalanceRules.isYielding(state)) {
-            // Waiting for its turn is no stall.
+            // Time spent yielding to more urgent copies does not count as a stall.
             pools.run(pool, tier, Run.MOVED_AT, steering.get(Field.OPEN_MS));
         }
         final boolean moves = (!imbalance.isEven() || targets.corrections().isSearching())
@@ -178,7 +185,10 @@ public final class BalancePlanner {
         index.emptiest().close();
     }
 
-    /** Nobody tells of a move that has failed. */
+    /**
+     * Expires the older generation of unconfirmed outgoing bytes, and the recent one if {@code recentToo}. They must
+     * expire because failed moves are not reported.
+     */
     private void forgetUnconfirmed(final int pool, final int tier, final boolean recentToo) {
         final TopologyOrder order = index.order();
         for (int i = order.poolStart(pool); i < order.poolEnd(pool); i++) {
@@ -201,16 +211,17 @@ public final class BalancePlanner {
     }
 
     /**
-     * An extent manager with few segments on a chunk has no other to try when one is refused, and its share is lost. So more is shared out than should leave, the more
-     * often that was so in this run. What leaves is still bounded, by {@code OUT_LEFT}.
+     * Returns the extra bytes to request from a chunk, in proportion to its refused moves in this run. An extent
+     * manager with few segments on the chunk has no other to try after a refusal, so its share would go unused.
+     * {@code OUT_LEFT} still limits what actually moves.
      */
     private long spareBytes(final int chunk) {
         return Math.min(MOST_REFUSALS, plan.get(chunk, OfChunk.REFUSALS)) * 2 * config.value(Setting.EXTENT_BYTES);
     }
 
-    /** What should leave a chunk for balance, bytes as stored. */
+    /** Returns the stored (not nominal) bytes that balance should move off the chunk. Zero or less means none. */
     private long surplus(final int position, final boolean isSearching) {
-        // A chunk gives only by what it surely holds, or one that has just gained thin segments would give them back.
+        // Ignore unmeasured bytes, or a chunk that has just received thin segments would move them out again.
         final long unsure = ChunkLoads.stored(inputs.unmeasured(position), targets.thinSparsePpm());
         final boolean isSettled = targets.corrections().isSettled() && targets.isLevelled(position);
         if (!targets.takesPart(position) || !inputs.isEligible(position) || isSettled) {
@@ -230,7 +241,7 @@ public final class BalancePlanner {
         return onlyGives ? 0 : imbalance.gainsBelow(target);
     }
 
-    /** Returns whether the chunk is asked to give. */
+    /** Writes one chunk's part of the plan, and returns whether data should move off the chunk. */
     private boolean write(
             final int position, final int tier, final boolean moves, final long toFree, final double moversShare) {
         final int chunk = targets.chunk(position);

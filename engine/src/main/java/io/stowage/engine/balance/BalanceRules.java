@@ -17,13 +17,13 @@ import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.SteeringTable.Field;
 import io.stowage.engine.state.Tables;
 
-/** Whether balance runs, or why not. The real run and the answer to an operator both come from here. */
+/** Decides whether balance may run, and if not, why. The planner and operator queries share it, so they agree. */
 public final class BalanceRules {
     private static final int MINUTES_PER_DAY = 24 * 60;
     private static final long MS_PER_MINUTE = 60_000;
     private static final int DAYS_PER_WEEK = 7;
 
-    /** The first day of 1970, from Monday as 0. */
+    /** The weekday of 1 January 1970, with Monday as 0. */
     private static final int THURSDAY = 3;
 
     private static final int IDLE_PERIODS = 5;
@@ -46,7 +46,7 @@ public final class BalanceRules {
         reports = new SpreadReports(tables);
     }
 
-    /** The state of a tier of a pool that is so far off. */
+    /** Returns the balance state of a pool's tier, given its measured imbalance. */
     public BalanceState state(final int pool, final int tier, final Imbalance imbalance, final long nowMs) {
         final boolean isRunning = pools.run(pool, tier, Run.IS_RUNNING) != 0;
         final boolean isStalled = isRunning && idleMs(pool, tier) > patienceMs();
@@ -85,19 +85,25 @@ public final class BalanceRules {
         return isTopologyStable(nowMs) ? BalanceState.STARTING : BalanceState.TOPOLOGY_CHANGING;
     }
 
-    /** A thin segment that has just arrived counts twice, so its chunk may still lack some. Where new ones keep coming, the wait has a limit. */
+    /**
+     * Returns whether the loads are reliable enough to end a run. A newly arrived thin segment counts twice until it is
+     * measured, so its chunk may look fuller than it is. The wait is limited, because new segments may keep arriving.
+     */
     boolean areLoadsSure(final int pool, final int tier, final Imbalance imbalance) {
         return cluster.level() < RulesLevel.V0_4 || imbalance.isAllMeasured() || idleMs(pool, tier) >= confirmationMs();
     }
 
-    /** Whether a state is one of those in which balance yields to more urgent copies. */
+    /** Returns whether balance is waiting for more urgent copies in this state. */
     public static boolean isYielding(final BalanceState state) {
         return state == BalanceState.WAITS_FOR_RECOVERY
                 || state == BalanceState.WAITS_FOR_SPREAD
                 || state == BalanceState.WAITS_FOR_LOCALITY;
     }
 
-    /** {@link BalanceState#RUNNING} if moves that repair spread are granted now, else why not. They ignore the window. */
+    /**
+     * Returns {@link BalanceState#RUNNING} if moves that repair spread are allowed now, or else the reason. Such moves
+     * ignore the balance window.
+     */
     public BalanceState spreadRepair(final long nowMs) {
         if (steering.is(Field.IS_PAUSED)) {
             return BalanceState.PAUSED;
@@ -109,7 +115,9 @@ public final class BalanceRules {
         return isTopologyStable(nowMs) ? BalanceState.RUNNING : BalanceState.TOPOLOGY_CHANGING;
     }
 
-    /** {@link BalanceState#RUNNING} if locality moves are granted now in a tier of a pool, else why not. */
+    /**
+     * Returns {@link BalanceState#RUNNING} if locality moves are allowed now in the pool's tier, or else the reason.
+     */
     public BalanceState locality(final int pool, final int tier, final long nowMs) {
         final BalanceState forSpread = spreadRepair(nowMs);
         if (pools.step(pool, PoolTable.Mode.migrate(tier)) >= MigrateStrategy.HIGH.value()) {
@@ -124,24 +132,29 @@ public final class BalanceRules {
         return reports.hasWaitingMoves(pool, tier, nowMs) ? BalanceState.WAITS_FOR_SPREAD : BalanceState.RUNNING;
     }
 
-    /** A rack joins node by node: what went to the first would have to move again. */
+    /**
+     * Returns whether the topology has been unchanged for long enough. A rack joins node by node, and data moved to its
+     * first node would have to move again.
+     */
     private boolean isTopologyStable(final long nowMs) {
         return cluster.isTopologyStable(nowMs, config);
     }
 
-    /** Rebuilds change the loads that a plan relies on. */
+    /** Returns whether balance must wait for the pool's rebuilds, which change the loads that a plan relies on. */
     boolean waitsForRecovery(final int pool, final long nowMs) {
         return cluster.level() >= RulesLevel.V0_4
                 && config.value(Setting.BALANCE_WAITS_FOR_RECOVERY) != 0
                 && reports.isRebuilding(pool, nowMs);
     }
 
-    /** For how long a run has been allowed to move; 0: there is none. */
+    /**
+     * Returns the duration of the current run, excluding time paused or outside the window, or 0 if there is no run.
+     */
     public long runningMs(final int pool, final int tier) {
         return sinceMs(pool, tier, Run.SINCE);
     }
 
-    /** For how much of that nothing has moved. */
+    /** Returns the time since the current run last made progress, measured like {@link #runningMs}. */
     public long idleMs(final int pool, final int tier) {
         return sinceMs(pool, tier, Run.MOVED_AT);
     }
@@ -152,29 +165,38 @@ public final class BalanceRules {
                 : steering.get(Field.OPEN_MS) - pools.run(pool, tier, what);
     }
 
-    /** Long enough for failed moves to be forgotten and tried again. */
+    /**
+     * Returns the idle time after which a run counts as stalled. It is long enough for failed moves to expire and be
+     * retried.
+     */
     private long patienceMs() {
         return Math.max(IDLE_PERIODS * config.value(Setting.BALANCE_PERIOD_MS), 2 * confirmationMs());
     }
 
-    /** How late a run may end whatever its speed: what a plan leaves undone waits for the next, and a move whose grant was lost until it is forgotten. */
+    /**
+     * Returns the extra time that a run may need regardless of copy speed: unfinished work waits for the next plan, and
+     * a move whose grant was lost must expire first.
+     */
     public long tailMs() {
         return 2 * confirmationMs() + config.value(Setting.BALANCE_PERIOD_MS);
     }
 
-    /** So long a move may take until its end is reported, at least. */
+    /** Returns the minimum time that a granted move is given to be reported as finished before it expires. */
     long confirmationMs() {
         return Math.max(
                 2 * config.value(Setting.BALANCE_PERIOD_MS),
                 config.value(Setting.EM_SESSION_TIMEOUT_MS) + config.value(Setting.COPY_DEADLINE_MS));
     }
 
-    /** Whether the operators allow balance now. */
+    /** Returns whether balance is not paused and is within its time window. */
     boolean isOpen(final long nowMs) {
         return !steering.is(Field.IS_PAUSED) && isInWindow(nowMs);
     }
 
-    /** A window that goes past midnight belongs to the day on which it opens. */
+    /**
+     * Returns whether the time is within the balance window. A window that spans midnight belongs to the day on which
+     * it opens.
+     */
     public boolean isInWindow(final long nowMs) {
         final long startMinute = steering.get(Field.START_MINUTE);
         final long length = Math.floorMod(steering.get(Field.END_MINUTE) - startMinute - 1, MINUTES_PER_DAY) + 1L;
@@ -184,7 +206,10 @@ public final class BalanceRules {
         return Math.floorMod(minute, MINUTES_PER_DAY) < length && (days == 0 || (days & 1L << day) != 0);
     }
 
-    /** Of all that is reported, the share of the extent managers that will move it. The others hold nobody up. */
+    /**
+     * Returns the fraction of all reported bytes that belongs to responsive extent managers that accept moves. Balance
+     * proceeds without the others.
+     */
     double moversShare(final long nowMs) {
         long all = 0;
         long moving = 0;

@@ -13,23 +13,30 @@ import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.Tables;
 
 /**
- * Ends a run whose targets the extents do not allow, from level 4 on. Targets come from sums, which know neither preferred zones nor how much data each width has.
+ * Brings a balance run to an end when placement constraints make its targets unreachable (feature level 4 and later).
+ * Targets are computed from totals, which show neither preferred zones nor the amount of data of each width.
  *
  * <pre>
  *  towards the targets --only refusals--&gt; any move to an emptier chunk --only refusals--&gt; settled: the loads are the targets
  *          ^-------------------------- other chunks or roles, uneven again, or a day later ---+
  * </pre>
  *
- * Every move of the search lowers the sum of the squared fills, so it ends.
+ * Every move of the search lowers the sum of the squared fill ratios, so the search terminates.
  */
 final class BalanceSearch {
-    /** One plan may be lost to a late heartbeat, or to an unlucky sample of segments. */
+    /**
+     * Plans with refusals and no progress after which a run is stuck. A single one may be due to a late heartbeat or an
+     * unlucky sample of segments.
+     */
     private static final int FRUITLESS_PLANS = 2;
 
-    /** A chunk gives this part of its lead in one plan: others fill the same destinations meanwhile. */
+    /**
+     * A chunk sheds its surplus divided by this number in each plan, because other sources fill the same destinations
+     * meanwhile.
+     */
     private static final int PLANS_TO_LEVEL = 4;
 
-    /** A thin fill that stays off for so many plans in a row has changed, and does not just vary. */
+    /** Consecutive uneven plans after which an imbalance of thin data counts as real rather than as fluctuation. */
     private static final int UNEVEN_PLANS = 6;
 
     private static final long SETTLED_MS = 24 * 3_600_000L;
@@ -53,10 +60,10 @@ final class BalanceSearch {
     }
 
     /**
-     * Takes in the answers since the last plan.
+     * Starts, settles or resets the search, based on the moves granted and refused since the last plan.
      *
-     * @param doAllMove whether every extent manager with data takes moves.
-     * @return whether the targets have to be found again.
+     * @param doAllMove whether every extent manager with data accepts moves.
+     * @return whether the targets must be recomputed.
      */
     boolean review(final boolean doAllMove, final long activeMs) {
         final boolean hasProgress = take(Feedback.HAS_PROGRESS);
@@ -98,7 +105,10 @@ final class BalanceSearch {
         return begins;
     }
 
-    /** Whether a search, or a run over thin data, has nothing left to do for the sound chunks. */
+    /**
+     * Returns whether a search, or a run over thin data, has finished with the healthy chunks in this state and should
+     * settle.
+     */
     boolean endsIn(final BalanceState state) {
         final TargetCorrections corrections = targets.corrections();
         if (corrections.isSearching()) {
@@ -109,7 +119,7 @@ final class BalanceSearch {
                 && (state == BalanceState.EVEN || (state == BalanceState.BLOCKED && !imbalance.areLevelsUneven()));
     }
 
-    /** Takes the loads as the targets. */
+    /** Ends the search by accepting the current loads as the targets. */
     void settle(final long activeMs) {
         for (int position = targets.start(); position < targets.end(); position++) {
             plan.set(
@@ -136,7 +146,10 @@ final class BalanceSearch {
         }
     }
 
-    /** In a plan with moves, decides whether a chunk gives or gains in this run, unless that is decided. */
+    /**
+     * Marks the chunk as a source or a destination for the rest of the run, unless it is already marked. Called for
+     * plans with moves.
+     */
     void direct(final int position) {
         final int chunk = targets.chunk(position);
         if (targets.isLevelled(position) && plan.get(chunk, targets.tier(), Correction.DIRECTION) == 0) {
@@ -148,14 +161,14 @@ final class BalanceSearch {
         }
     }
 
-    /** A plan with moves is written; it may ask no chunk to give. */
+    /** Called after a plan with moves is written. During a search, a plan without any source counts as a refusal. */
     void planned(final boolean isAnyAsked) {
         if (targets.corrections().isSearching() && !isAnyAsked) {
             set(Feedback.HAS_REFUSAL, 1);
         }
     }
 
-    /** What a sound chunk should give in one plan of the search, bytes as stored. */
+    /** Returns the stored bytes that should move off a healthy chunk in one plan of the search. */
     long toGive(final int position) {
         final long levelPpm = Math.min(ChunkLoads.WHOLE_PPM, imbalance.lowestLevelPpm() + get(Feedback.MARGIN_PPM));
         final long lead = targets.load(position)

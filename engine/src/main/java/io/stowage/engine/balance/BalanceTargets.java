@@ -17,23 +17,26 @@ import io.stowage.engine.state.Tables;
 import java.util.function.IntPredicate;
 
 /**
- * The planner: what each chunk of a pool's tier should hold. It reads the tables and changes nothing, so the real run, the preview and every what-if get the same answer.
+ * Computes the target load of each chunk in one tier of a pool. It changes no table, so balance, its preview and
+ * what-if queries get the same result. It does not allocate.
  *
- * <p>All chunks that stay should be equally full, like water in vessels. But an extent of w segments over d domains has between floor(w / d) and ceil(w / d) in each, so a
- * domain holds between so many w-ths of all data, or what it holds now. One that is stopped by that has a level of its own:
+ * <p>It uses water-filling: all remaining chunks should reach the same fill ratio. However, an extent of width w over d
+ * failure domains has between floor(w / d) and ceil(w / d) segments in each. That bounds each domain's share of the
+ * data; the bounds are widened to include its current load. A domain that hits a bound gets its own fill ratio:
  *
  * <pre>
  *  racks of 10, 10, 10, 30;  3 replicas;  36 stored      all equal: 60 %, the large rack 18
  *  it holds one replica of each extent at most: 12       the large rack 40 %, the others 80 %
  * </pre>
  *
- * Silent and isolated chunks keep their targets, for they are expected back: so one that flaps moves nobody else's. An ailing chunk keeps what it has, or
- * gives what {@link FailingSources} allows. Of the widths in use the one with the
- * narrowest bounds counts; below level 4, the widest. A chunk keeps its local replicas, up to {@link LocalChunks#keptPpm}.
- * {@link TargetCorrections} adds what sums cannot tell. Allocates nothing.
+ * Unresponsive and isolated chunks keep their targets because they are expected to return, so a flapping chunk does not
+ * shift other targets. A chunk with a degraded disk keeps its load, or sheds what {@link FailingSources} allows. With
+ * several widths in use the tightest bounds apply; below feature level 4, those of the widest extents. A chunk keeps
+ * its local replicas, up to {@link LocalChunks#keptPpm}. {@link TargetCorrections} adjusts for constraints that totals
+ * do not show.
  */
 public final class BalanceTargets {
-    /** Halvings that find a level: to a byte in a few GiB. */
+    /** Bisection steps used to find a fill ratio. They are accurate to one byte in a few GiB. */
     private static final int HALVINGS = 32;
 
     private static final int CHUNKS = TopologyOrder.NODE - 1;
@@ -50,17 +53,18 @@ public final class BalanceTargets {
     private final TargetCorrections corrections;
     private final FailingSources failing;
 
-    // By position.
+    // Indexed by topology position.
     private final long[] targets;
     private final long[] floors;
     private final BalanceRole[] roles;
 
-    // Sums over the positions of the pool before each.
+    // Prefix sums over the pool's positions.
     private final long[] sharingCapacity;
     private final long[] leftOutLoad;
     private final long[] stayingLoad;
 
-    // By level of the topology: what a domain holds at least and at most, and whether that can stop any.
+    // Indexed by topology level: the minimum and maximum bytes of a domain, and whether these bounds can constrain any
+    // domain.
     private final double[] least = new double[LEVELS];
     private final double[] most = new double[LEVELS];
     private final boolean[] binds = new boolean[LEVELS];
@@ -68,7 +72,7 @@ public final class BalanceTargets {
     private int pool;
     private int tier;
 
-    /** From this level of fill on, no floor raises a target. */
+    /** The fill ratio above which no chunk's {@link #floor} affects its target. */
     private double highestFloor;
 
     private boolean isAnyBoundBroken;
@@ -78,7 +82,7 @@ public final class BalanceTargets {
     private double highestLevel;
     private double limitLevel;
 
-    /** What a domain above the nodes may hold beyond its bound, bytes. */
+    /** Bytes by which a brick, rack or zone may exceed its upper bound. */
     private double overflow;
 
     public BalanceTargets(final Tables tables, final CandidateIndex index) {
@@ -101,7 +105,7 @@ public final class BalanceTargets {
         stayingLoad = new long[chunks.capacity() + 1];
     }
 
-    /** Finds the targets of a tier of a pool, without the chunks, by their rows, that leave. */
+    /** Computes the targets for a pool's tier. {@code leaves} selects, by row, the chunks to be drained. */
     public void find(final int poolRow, final int tierCode, final IntPredicate leaves) {
         index.prepare();
         pool = poolRow;
@@ -112,7 +116,7 @@ public final class BalanceTargets {
         findAgain();
     }
 
-    /** Finds the same pool's targets again, when only their corrections have changed. */
+    /** Recomputes the targets from the inputs already read, after their corrections have changed. */
     void findAgain() {
         overflow = 0;
         isAnyBoundBroken = false;
@@ -140,7 +144,10 @@ public final class BalanceTargets {
         }
     }
 
-    /** The high-water mark yields where the nodes cannot hold all data below it, or the domains not what they have. */
+    /**
+     * Sets the domain bounds and the highest allowed fill ratio. That ratio exceeds the high-water mark only if the
+     * nodes cannot hold all data below the mark, or the domains cannot hold the data that stays.
+     */
     private void boundAndRaise(final double mean) {
         final double usual = highestLevel;
         highestLevel = limitLevel =
@@ -153,7 +160,9 @@ public final class BalanceTargets {
         findOverflow();
     }
 
-    /** What drains and rebuilds cannot place with its spread goes to domains that have their share already. */
+    /**
+     * Computes how far domains must exceed their bounds to take drained and rebuilt data that cannot keep its spread.
+     */
     private void findOverflow() {
         double amount = (double) sum(stayingLoad, start, end);
         for (int position = start; position < end; position++) {
@@ -216,7 +225,10 @@ public final class BalanceTargets {
                 Math.min(local, load(position)), ConfigTable.share(capacity(position), LocalChunks.keptPpm(config)));
     }
 
-    /** Bit w of the set stands for extents of w segments. */
+    /**
+     * Computes the minimum and maximum bytes per domain at each topology level. Bit w of {@code widthSet} is set if
+     * width w is in use.
+     */
     private void bound(final long widthSet, final boolean isOneANode) {
         for (int at = TopologyOrder.NODE; at < LEVELS; at++) {
             int domains = 0;
@@ -245,7 +257,10 @@ public final class BalanceTargets {
         }
     }
 
-    /** An emptied disk may still measure a few thin bytes. They must not make its node count as a domain. */
+    /**
+     * Returns whether the position range counts as a domain that holds segments. An emptied disk may still measure a
+     * few thin bytes, which must not count.
+     */
     private boolean mayHoldSegments(final int from, final int to) {
         boolean may = cluster.level() < RulesLevel.V0_4 || sum(sharingCapacity, from, to) > 0;
         for (int position = from; !may && position < to; position++) {
@@ -254,7 +269,10 @@ public final class BalanceTargets {
         return may;
     }
 
-    /** What an interval holds at a level of fill, within the bounds of its domains of a level of the topology and below. */
+    /**
+     * Returns the bytes that a position range holds at a fill ratio, subject to the domain bounds of topology level
+     * {@code at} and below.
+     */
     private double heldAt(final int at, final int from, final int to, final double level) {
         if (at == CHUNKS) {
             return unbound(from, to, level);
@@ -284,7 +302,10 @@ public final class BalanceTargets {
                 amount, Math.min(least[at], now), Math.max(most[at], now) + (at == TopologyOrder.NODE ? 0 : overflow));
     }
 
-    /** The level of fill at which an interval holds an amount. Mostly no bound is in the way, and the guess is right. */
+    /**
+     * Returns the fill ratio at which a position range holds {@code amount} bytes. Usually no bound applies, and
+     * {@code guess} is right without a search.
+     */
     private double levelFor(
             final int at, final int from, final int to, final double amount, final double guess, final double highest) {
         if (Math.abs(heldAt(at, from, to, guess) - amount) <= amount / (1L << HALVINGS)) {
@@ -325,7 +346,7 @@ public final class BalanceTargets {
         final double amount = bounded(at, from, to, free);
         final double now = (double) sum(stayingLoad, from, to);
         isAnyBoundBroken |= Math.abs(now - Math.clamp(now, least[at], most[at])) > config.value(Setting.EXTENT_BYTES);
-        // A domain that cannot give up what it holds stays above high water.
+        // A domain that cannot shed its data stays above the high-water mark.
         final double own = levelFor(at - 1, from, to, amount, level, limitLevel);
         assign(at - 1, from, to, own, isBound || Math.abs(amount - free) > config.value(Setting.EXTENT_BYTES));
     }
@@ -334,22 +355,25 @@ public final class BalanceTargets {
         return before[to] - before[from];
     }
 
-    /** Row of the pool. */
+    /** Returns the pool's row. */
     int pool() {
         return pool;
     }
 
-    /** Widths of its extents, a bit for each. */
+    /** Returns the extent widths in use, with bit w set for width w. */
     long widths() {
         return widths.inUse(pool, tier);
     }
 
-    /** Whether loads change without a move or an allocation. */
+    /** Returns whether the tier stores thin data, whose load changes without any move or allocation. */
     boolean hasThinData() {
         return inputs.hasThinData();
     }
 
-    /** Whether a domain holds more or less than well spread extents put there. The bounds of the others may be too narrow then. */
+    /**
+     * Returns whether any domain holds more or less than well-spread extents would put there. If so, the bounds of the
+     * other domains may be too tight.
+     */
     boolean isAnyBoundBroken() {
         return isAnyBoundBroken;
     }
@@ -362,27 +386,26 @@ public final class BalanceTargets {
         return corrections;
     }
 
-    /** Whether a chunk should be as full as the others, within the bounds of its domains. */
+    /** Returns whether the chunk should be as full as the others, subject to its domains' bounds. */
     boolean isLevelled(final int position) {
         return roles[position] == BalanceRole.SHARES || roles[position] == BalanceRole.BOUND;
     }
 
-    /** First position of the pool. */
+    /** Returns the pool's first topology position. */
     public int start() {
         return start;
     }
 
-    /** Position behind its last. */
+    /** Returns the pool's end position, exclusive. */
     public int end() {
         return end;
     }
 
-    /** Code of the tier. */
     public int tier() {
         return tier;
     }
 
-    /** Row of the chunk at a position. */
+    /** Returns the row of the chunk at a topology position. */
     public int chunk(final int position) {
         return order.chunk(position);
     }
@@ -391,12 +414,12 @@ public final class BalanceTargets {
         return inputs.capacity(position);
     }
 
-    /** As {@link ChunkLoads} has it, by the weights of this moment, bytes. */
+    /** Returns the chunk's load in stored bytes, as defined by {@link ChunkLoads}, using current sparseness figures. */
     public long load(final int position) {
         return inputs.load(position);
     }
 
-    /** What a chunk keeps because it is local, bytes. */
+    /** Returns the chunk's minimum target: the bytes of local replicas that it keeps. */
     long floor(final int position) {
         return floors[position];
     }
@@ -405,7 +428,7 @@ public final class BalanceTargets {
         return targets[position];
     }
 
-    /** Up to this load a chunk is filled for the sake of spread, bytes. */
+    /** Returns the load in bytes up to which the chunk may be filled to preserve spread. */
     public long highestLoad(final int position) {
         return Math.round(highestLevel * capacity(position));
     }
@@ -414,24 +437,24 @@ public final class BalanceTargets {
         return roles[position];
     }
 
-    /** Whether a chunk gives or gains by balance. */
+    /** Returns whether balance may move data to or from the chunk. */
     public boolean takesPart(final int position) {
         return roles[position] == BalanceRole.SHARES
                 || roles[position] == BalanceRole.BOUND
                 || (roles[position] == BalanceRole.AILING && targets[position] != load(position));
     }
 
-    /** Whether a chunk should give for its health. */
+    /** Returns whether data should move off the chunk because its disk is failing. */
     boolean isSource(final int position) {
         return roles[position] == BalanceRole.AILING && targets[position] < load(position);
     }
 
-    /** Whether a chunk gives for its health, and may then fill others beyond their targets. */
+    /** Returns whether the chunk is failing and its data may fill other chunks beyond their targets. */
     boolean givesAnywhere(final int position) {
         return cluster.level() >= RulesLevel.V0_4 && isSource(position);
     }
 
-    /** The share of the pool's thin bytes that is not stored, parts per million. */
+    /** Returns the unwritten share of the pool's nominal thin bytes. */
     long thinSparsePpm() {
         return inputs.thinSparsePpm();
     }

@@ -16,17 +16,21 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 /**
- * Whether a drain ends, as far as sums prove it. A <i>place</i> is a node, or a chunk where segments may share nodes; it holds one segment of an extent at most.
+ * Decides from byte totals whether a drain can complete. A <i>host</i> is a node, or a chunk if segments may share a
+ * node; it holds at most one segment of an extent.
  *
- * <p>A segment is stuck only if its siblings are on all r places with free space, for some r below the widest width w. So the drain <b>ends</b> if for each r
+ * <p>A segment is stuck only if its siblings occupy all r hosts with free space, for some r below the largest width.
+ * The drain is therefore <b>feasible</b> if, for each r,
  *
  * <ul>
- *   <li>the free space outside the r emptiest places takes all that leaves or has to be rebuilt, or
- *   <li>the size outside the r largest takes what has to be there by the {@link WidthMix}, so that {@link SpaceForDrains} can make room.
+ *   <li>the free space outside the r emptiest hosts can take all data to be moved or rebuilt, or
+ *   <li>the capacity outside the r largest hosts can hold what {@link WidthMix} requires there, so that
+ *       {@link SpaceForDrains} can free the space.
  * </ul>
  *
- * It also ends if each node has space for its own segments, and for all that can come from elsewhere. It <b>cannot end</b> if too few places remain, or if they are too
- * small even for extents of the narrowest width and without any rebuild. Nor can it where it needs the space of rebuilds, which come first. Otherwise the answer is not known.
+ * It is also feasible if each node has space for its own drained segments plus all that can arrive from elsewhere. It
+ * is <b>infeasible</b> if too few hosts remain, if they are too small even for the narrowest extents without any
+ * rebuild, or if it needs space that rebuilds take first. Otherwise the result is unknown.
  */
 public final class DrainBounds {
     private final ChunkTable chunks;
@@ -38,17 +42,20 @@ public final class DrainBounds {
     private final BalanceTargets targets;
     private final WidthMix mix;
 
-    // By place.
+    // Bytes, indexed by host.
     private final long[] staying;
     private final long[] leaving;
     private final long[] lost;
     private final long[] free;
     private final long[] sorted;
 
-    /** Without a segment for each chunk: the rest may be too small for one. */
+    /** Free bytes minus one segment per chunk, because a chunk's remainder may be too small for a segment. */
     private final long[] usable;
 
-    /** Without two: space is freed only towards a chunk that has more. */
+    /**
+     * Load plus free bytes, minus two segments per chunk, because moves that free space go only to a chunk with more of
+     * it.
+     */
     private final long[] sizes;
 
     private int places;
@@ -80,7 +87,10 @@ public final class DrainBounds {
         sizes = new long[chunks.capacity()];
     }
 
-    /** Of the chunks, by their rows, without which the targets were found last. */
+    /**
+     * Returns whether draining the chunk rows selected by {@code leaves} can complete. The targets must have been
+     * computed for the same selection.
+     */
     public Feasibility judge(final IntPredicate leaves, final long nowMs) {
         collect(leaves);
         mix.measure(targets, nowMs);
@@ -103,7 +113,10 @@ public final class DrainBounds {
         return lackingBytes > 0 ? Feasibility.NO : Feasibility.NOT_KNOWN;
     }
 
-    /** What has no place even if nothing is rebuilt, or else what the drain would take from the rebuilds. */
+    /**
+     * Returns the bytes that do not fit even without rebuilds or, if all fit, the bytes that the drain would take from
+     * rebuilds.
+     */
     private long missingForCertain() {
         final long withoutRebuilds = unplacedBytes(true, false);
         if (withoutRebuilds > 0 || lostBytes == 0) {
@@ -112,7 +125,10 @@ public final class DrainBounds {
         return unplacedBytes(false, false) - unplacedBytes(false, true) - segmentBytes();
     }
 
-    /** What does not fit in the best arrangement: at least, or with the leaving chunks at most. A segment that is being copied counts once. */
+    /**
+     * Returns the bytes that do not fit in the best arrangement: a lower bound, or an upper bound if
+     * {@code withLeaving}. A segment being copied counts once.
+     */
     private long unplacedBytes(final boolean withLost, final boolean withLeaving) {
         long outside = 0;
         for (int place = 0; place < places; place++) {
@@ -131,7 +147,10 @@ public final class DrainBounds {
         return unplaced;
     }
 
-    /** The free space that the last drain lacks at least; where its end is not known, what it lacks for a certain one. */
+    /**
+     * Returns the minimum free space that the last evaluated drain lacks. If its feasibility is unknown, returns the
+     * additional space that would guarantee it.
+     */
     public long missingBytes() {
         return missingBytes;
     }
@@ -156,7 +175,10 @@ public final class DrainBounds {
         }
     }
 
-    /** Adds a chunk to the place at hand; returns whether a segment may be counted on it afterwards. */
+    /**
+     * Adds a chunk to the current host's totals. Returns whether the chunk can count as holding a segment after the
+     * drain.
+     */
     private boolean add(final int position, final IntPredicate leaves, final long segmentBytes) {
         final int chunk = targets.chunk(position);
         // A thin segment that stores nothing needs a destination too.
@@ -184,7 +206,10 @@ public final class DrainBounds {
         return takes || load > 0;
     }
 
-    /** Only sums are reported: the size of an extent, unless the segments of a chunk are larger on average. */
+    /**
+     * Estimates the segment size, since only totals are reported: the extent size, or the largest mean segment size of
+     * any chunk if that is greater.
+     */
     private long segmentBytes() {
         long bytes = config.value(Setting.EXTENT_BYTES);
         for (int position = targets.start(); position < targets.end(); position++) {

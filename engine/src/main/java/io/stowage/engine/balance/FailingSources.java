@@ -15,12 +15,13 @@ import io.stowage.engine.state.Tables;
 import java.util.Arrays;
 
 /**
- * How much leaves the chunks whose health score is 0, from feature level 4 on: all that the others can take below the high-water mark without lowering
- * the spread. The engine knows only sums, so this is an upper bound: an extent of w segments over d domains has between floor(w / d) and ceil(w / d) in each.
- * Within a node every move is legal.
+ * Computes how much data moves off failing chunks (health score 0), from feature level 4 on: as much as the other
+ * chunks can take below the high-water mark without reducing spread. The engine knows only totals, so this is an upper
+ * bound, based on an extent of width w having between floor(w / d) and ceil(w / d) segments in each of d domains. Moves
+ * within a node are always allowed.
  *
- * <p>The budget limits how many chunks are emptied at once, the worst first. One that is empty, or whose segments have nowhere to go, does not count.
- * Allocates nothing.
+ * <p>A budget limits how many chunks are emptied at once, most urgent first. A chunk that is empty, or whose segments
+ * have no destination, does not use the budget. This class does not allocate.
  */
 final class FailingSources {
     private static final int LEVELS = TopologyOrder.ZONE + 1;
@@ -34,11 +35,11 @@ final class FailingSources {
     private final CandidateIndex index;
     private final TopologyOrder order;
 
-    /** By position: free bytes below the high-water mark. */
+    /** Free bytes below the high-water mark, indexed by topology position. */
     private final long[] free;
 
-    // By level of the topology, in nominal bytes: what each domain holds (at its first position), and what any holds at
-    // least and at most.
+    // Nominal bytes, indexed by topology level: each domain's total (stored at its first position), and the minimum and
+    // maximum for any domain.
     private final long[][] held = new long[LEVELS][];
     private final double[] least = new double[LEVELS];
     private final double[] most = new double[LEVELS];
@@ -60,10 +61,11 @@ final class FailingSources {
     }
 
     /**
-     * Lowers the targets of the sources, and raises those of the ailing chunks that must take what sound ones cannot.
+     * Lowers the targets of failing chunks, and raises those of degraded chunks that must take what healthy ones
+     * cannot.
      *
-     * @param targets by position; those of ailing chunks are at their loads.
-     * @param widths  of the extents in use, a bit for each.
+     * @param targets indexed by position; on entry, those of degraded and failing chunks equal their loads.
+     * @param widths the extent widths in use, with bit w set for width w.
      */
     void lower(final BalanceTargets pool, final long[] targets, final long widths) {
         measure(pool, widths);
@@ -82,7 +84,10 @@ final class FailingSources {
         }
     }
 
-    /** The sums allow moves that the siblings of its segments do not. */
+    /**
+     * Returns whether the chunk has had as many refused moves as it has segments. Totals can allow moves that the
+     * locations of siblings prevent.
+     */
     private boolean isStuck(final int chunk, final int tier) {
         return plan.get(chunk, OfChunk.REFUSALS) >= chunks.segments(chunk, tier);
     }
@@ -112,7 +117,9 @@ final class FailingSources {
         spare -= Math.min(urgent, usable);
     }
 
-    /** Returns the number of domains with a chunk that stays. */
+    /**
+     * Sums the nominal bytes of each domain of a level. Returns the number of domains that retain capacity, at least 1.
+     */
     private int sumDomains(final BalanceTargets pool, final int level) {
         int domains = 0;
         for (int from = pool.start(); from < pool.end(); from = order.end(from, level)) {
@@ -129,7 +136,10 @@ final class FailingSources {
         return Math.max(1, domains);
     }
 
-    /** The loosest bounds of any width. Where no width is known, nothing is bounded. */
+    /**
+     * Sets a level's domain bounds to the loosest ones of any width in use. With no known width, there is no effective
+     * bound.
+     */
     private void bound(final int level, final int domains, final long widths, final long total) {
         final boolean isApart = level == TopologyOrder.NODE && RebuildHeadroom.nodesApart(config);
         least[level] = total;
@@ -142,7 +152,7 @@ final class FailingSources {
         }
     }
 
-    /** Assigns the segments of a source to sound chunks, then to ailing ones. Returns whether any leaves. */
+    /** Assigns a failing chunk's segments to healthy chunks, then to degraded ones. Returns whether any data moves. */
     private boolean empty(final BalanceTargets pool, final long[] targets, final int source) {
         final long segments = chunks.segments(pool.chunk(source), pool.tier());
         if (segments == 0) {
@@ -153,7 +163,10 @@ final class FailingSources {
         return targets[source] < pool.load(source);
     }
 
-    /** The nearest chunks come first, for they use up the fewest bounds. Returns the segments that are left. */
+    /**
+     * Assigns segments to destinations and returns how many remain. The topologically nearest chunks come first,
+     * because such moves affect the fewest domain bounds.
+     */
     private long assign(
             final BalanceTargets pool,
             final long[] targets,
@@ -168,7 +181,7 @@ final class FailingSources {
             final int from = level == LEVELS ? pool.start() : order.start(source, level);
             final int to = level == LEVELS ? pool.end() : order.end(source, level);
             for (int position = from; position < to && left > 0; position++) {
-                // A thin segment is granted at its nominal size, and then takes what it stores.
+                // A thin segment needs its nominal size to be granted, but then occupies only its stored size.
                 if (free[position] >= nominalBytes && (pool.role(position) == BalanceRole.AILING) == toAiling) {
                     final long fit = Math.min(1 + (free[position] - nominalBytes) / storedBytes, spare / storedBytes);
                     final long count = Math.min(Math.min(left, fit), keepingSpread(source, position, nominalBytes));
@@ -181,7 +194,7 @@ final class FailingSources {
         return left;
     }
 
-    /** Segments that may go from one position to another by the bounds of their domains. */
+    /** Returns how many segments can move between two positions without violating their domains' bounds. */
     private long keepingSpread(final int source, final int destination, final long segmentBytes) {
         double bytes = Double.MAX_VALUE;
         for (int level = TopologyOrder.NODE; level < LEVELS; level++) {

@@ -12,9 +12,15 @@ import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.Tables;
 
-/** How far the chunks of a tier of a pool are from their {@link BalanceTargets}, summed up. Sizes are bytes as stored. */
+/**
+ * Summarizes how far the chunks of a pool's tier are from their {@link BalanceTargets}. Sizes are stored (not nominal)
+ * bytes.
+ */
 public final class Imbalance {
-    /** Segments are whole, and none goes to where it would end fuller than it came from: nearer than this no chunk can be brought. */
+    /**
+     * The tolerance around a target, in extents. Balance cannot get closer, because segments are indivisible and no
+     * move may leave its destination fuller than its source.
+     */
     static final int GRAIN_EXTENTS = 2;
 
     private final ClusterTable cluster;
@@ -64,7 +70,7 @@ public final class Imbalance {
         plan = tables.plan;
     }
 
-    /** Sums up the targets that were found last. */
+    /** Computes the summary for the most recently computed targets. */
     public void of(final BalanceTargets targets) {
         surplus = usableSurplus = usableLack = toGo = underWay = largestLack = held = 0;
         segments = targets.inputs().segments();
@@ -92,8 +98,8 @@ public final class Imbalance {
         }
         final long gapPpm = highestLevelPpm - lowestLevelPpm;
         final long startPpm = config.value(Setting.BALANCE_START_PPM);
-        // The bounds may be too narrow: nobody knows how much data each width has, nor what placement did above high
-        // water.
+        // The bounds may be too tight: the amount of data per width is unknown, as is the spread of data placed above
+        // the high-water mark.
         final boolean mayGetEvener = bound > 0
                 && (highestLevelPpm > config.value(Setting.HIGH_WATER_PPM)
                         ? gapPpm > startPpm
@@ -143,10 +149,13 @@ public final class Imbalance {
         emptiestAfterPpm = Math.min(emptiestAfterPpm, targetPpm);
     }
 
-    /** What a chunk lacks counts only as far as others have too much: the rest comes with a drain or a rebuild. */
+    /**
+     * Classifies one chunk's deviation from its target. A deficit counts only up to the other chunks' surplus; drains
+     * and rebuilds supply the rest.
+     */
     private void judge(final BalanceTargets targets, final int position) {
         final long over = targets.load(position) - targets.target(position);
-        // Where chunks keep their directions, a surplus may be left that none will take.
+        // While chunks are fixed as sources or destinations, a surplus may remain that no chunk will take.
         final long off = over > 0
                 ? (targets.corrections().keepsDirections() && isAllMeasured ? Math.min(over, lack) : over)
                 : Math.min(-over, surplus);
@@ -158,7 +167,8 @@ public final class Imbalance {
             canEmptyFailing |= targets.givesAnywhere(position);
         } else if (off > GRAIN_EXTENTS * config.value(Setting.EXTENT_BYTES)
                 && off > ConfigTable.share(targets.target(position), config.value(Setting.BALANCE_END_PPM))) {
-            // A tight drain fills whatever has space, and what it left above high water should not stay there.
+            // A drain that is short of space fills any chunk. Data that it left above the high-water mark should move
+            // again.
             final boolean isOverfilled = hasJustDrained
                     && over > 0
                     && targets.load(position) > ConfigTable.share(capacity, config.value(Setting.HIGH_WATER_PPM));
@@ -177,92 +187,110 @@ public final class Imbalance {
         }
     }
 
-    /** On a failing disk the last segment matters as much as the first. */
+    /**
+     * Returns whether a failing chunk still has a segment to move. No tolerance applies, because every segment is at
+     * risk.
+     */
     private boolean hasSegmentToGive(final BalanceTargets targets, final int position) {
         final long target = targets.target(position);
         return chunks.segments(targets.chunk(position), targets.tier()) > 0
                 && (target == 0 || targets.load(position) - target >= config.value(Setting.EXTENT_BYTES));
     }
 
-    /** Whether a chunk is so far off that balance starts. */
+    /** Returns whether any chunk deviates enough for balance to start. */
     boolean isUneven() {
         return isUneven;
     }
 
-    /** As {@link #isUneven}, of the sound chunks alone. */
+    /** Like {@link #isUneven}, but considers only chunks with healthy disks. */
     boolean areLevelsUneven() {
         return areLevelsUneven;
     }
 
-    /** Whether thin data that was even is so far off that balance starts if it stays so. */
+    /** Returns whether a settled pool with thin data deviates enough to restart balance if the deviation persists. */
     boolean isInDoubt() {
         return isInDoubt;
     }
 
-    /** As {@link #isEven}, of the sound chunks alone. */
+    /** Like {@link #isEven}, but considers only chunks with healthy disks. */
     boolean areLevelsEven() {
         return areLevelsEven;
     }
 
-    /** Whether refusals tell what the extents allow: no chunk is away, and no drain runs. */
+    /**
+     * Returns whether a search may run. Refusals reflect lasting constraints only if no chunk is unavailable and no
+     * drain is running.
+     */
     boolean maySearch() {
         return maySearch;
     }
 
-    /** Whether a {@link BalanceSearch} runs, or has to before the pool counts as even. */
+    /** Returns whether a {@link BalanceSearch} is running, or must run before the pool counts as even. */
     boolean needsSearch() {
         return needsSearch;
     }
 
-    /** Whether no thin segment counts twice. */
+    /** Returns whether all thin segments have been measured, so that none counts twice. */
     boolean isAllMeasured() {
         return isAllMeasured;
     }
 
-    /** Fill of the emptiest sound chunk. */
+    /** Returns the fill ratio of the emptiest chunk with a healthy disk. */
     long lowestLevelPpm() {
         return lowestLevelPpm;
     }
 
-    /** Whether all are so near that balance ends. */
+    /** Returns whether all chunks are close enough to their targets for balance to end. */
     boolean isEven() {
         return isEven;
     }
 
-    /** The load below which a chunk with this target gains another segment. As a rule that is the target, which the last segment then passes. */
+    /**
+     * Returns the load below which a chunk with this target may receive another segment. Normally this is the target
+     * itself, which the last segment overshoots.
+     */
     long gainsBelow(final long target) {
         final long endPpm = config.value(Setting.BALANCE_END_PPM);
         if (bound > 0 && surplus <= ConfigTable.share(held, endPpm)) {
-            // A bound domain lacks the last few extents, and the chunks with a surplus may have none of these. Others
-            // take that surplus, and pass on what they can.
+            // A bounded domain still needs a few extents, which the chunks with a surplus may not hold. Let other
+            // chunks take that surplus and pass on what they can.
             return target + ConfigTable.share(target, endPpm);
         }
-        // What many chunks took beyond their targets would be missing at the one that is filled last, and would have to
+        // If many chunks overshot their targets, the last one to be filled would fall short, and data would have to
         // move again.
         return isAnyShort && toGo == 0 ? Math.max(0, target - segmentBytes() + 1) : target;
     }
 
-    /** Whether a segment could move now, by the states of the chunks. */
+    /** Returns whether the chunks' current states allow any segment to move. */
     boolean canMove() {
         return canEmptyFailing || Math.min(usableSurplus, usableLack) >= config.value(Setting.EXTENT_BYTES);
     }
 
-    /** What the chunks that stay hold beyond their targets: the least that balance must move. */
+    /**
+     * Returns the bytes that participating chunks hold above their targets, which is the minimum that balance must
+     * move.
+     */
     public long surplus() {
         return surplus;
     }
 
-    /** What is on its way off them. */
+    /** Returns the bytes of unconfirmed moves off participating chunks. */
     public long underWay() {
         return underWay;
     }
 
-    /** What the busiest chunk has to read and write, for drains and rebuilds too. Any sibling can be read, so reads spread over all. */
+    /**
+     * Estimates the bytes that the busiest chunk must read and write, including drains and rebuilds. Reads spread over
+     * all chunks, because any sibling can be the source.
+     */
     public long busiest() {
         return Math.max(largestLack, 2 * (surplus + toGo) / Math.max(1, takingPart));
     }
 
-    /** Copies that this chunk makes one after the other, with all its slots for moves in use; 0 where it has none. */
+    /**
+     * Returns how many successive rounds of copies the busiest chunk needs when it uses all its move slots, or 0 if
+     * moves have no slots.
+     */
     public long rounds() {
         final int share = FreeSlots.moveShare(config);
         return share == 0 ? 0 : Math.ceilDiv(Math.ceilDiv(busiest(), segmentBytes()), share);
@@ -296,7 +324,7 @@ public final class Imbalance {
         return emptiestAfterPpm;
     }
 
-    /** The most that a chunk is off, as a share of its capacity. */
+    /** Returns the largest deviation of any chunk from its target, as a share of its capacity. */
     public long offPpm() {
         return offPpm;
     }

@@ -22,16 +22,17 @@ import io.stowage.engine.state.SteeringTable.Field;
 import io.stowage.engine.state.Tables;
 
 /**
- * What extent managers should migrate first, how hard they should sink, and whether they may elevate, by how full the tiers are.
+ * Derives the migrate, sink and elevate modes from the usage of the tiers, and announces changes to extent managers.
  *
- * <p>A mode tightens as soon as its threshold is reached, for a full tier refuses writes. It relaxes three points below, and no sooner than {@code MODE_STAY_MS} after its
- * last change. Below feature level 4 the modes follow the whole cluster; from then on see {@link PoolModes}.
+ * <p>A mode tightens as soon as its threshold is reached, because a full tier refuses writes. It relaxes three
+ * percentage points lower, and no sooner than {@code MODE_STAY_MS} after its last change. Below feature level 4 the
+ * modes depend on the usage of the whole cluster; for later levels, see {@link PoolModes}.
  */
 public final class Modes {
     static final long HYSTERESIS_PPM = 30_000;
     static final long MEDIUM_PPM = 600_000;
 
-    // From which fill on each step holds. Step 0 is that of a cluster without the tier.
+    // The usage thresholds of steps 1 and up. A cluster without the tier stays at step 0.
     private static final long[] MIGRATE_PPM = {0, MEDIUM_PPM, 750_000, 900_000};
     private static final long[] DRAIN_PPM = {300_000, 600_000, 800_000};
     private static final long[] ELEVATE_PPM = {0, 700_000};
@@ -53,7 +54,7 @@ public final class Modes {
         this.replies = replies;
     }
 
-    /** A tick, from level 3 of the rules on. */
+    /** Updates the modes and sends {@code ModeChanged} if any changed. Called on each tick from feature level 3 on. */
     public void onTick(final CommandContext command, final PoolModes poolModes) {
         final long activeMs = command.timestampMs() - cluster.pausedMs();
         if (cluster.level() >= RulesLevel.V0_4 ? poolModes.follow(activeMs) : followCluster(activeMs)) {
@@ -111,12 +112,12 @@ public final class Modes {
         return steering.get(Field.ELEVATE) == ELEVATE_ALLOWED ? BooleanType.TRUE : BooleanType.FALSE;
     }
 
-    /** 0 as long as the pools have no modes of their own. */
+    /** Returns a counter that increases when a pool's modes change, or 0 while there are no per-pool modes. */
     public long version() {
         return steering.get(Field.MODES_VERSION);
     }
 
-    /** Writes the modes that are in force for a pool. */
+    /** Writes a pool's current modes to its reply row. */
     public void encode(final int pool, final PoolsReplyEncoder.RowsEncoder row) {
         if (version() == 0) {
             row.migrate(migrate()).drain(drain()).elevate(elevate());
@@ -127,7 +128,7 @@ public final class Modes {
         }
     }
 
-    /** How full a tier of the whole cluster is, parts per million. */
+    /** Returns the allocated share of a tier across the whole cluster. */
     public long loadPpm(final int tier) {
         return ChunkLoads.ppm(cluster.allocated(tier), cluster.capacity(tier));
     }

@@ -22,7 +22,10 @@ import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.SteeringTable.Field;
 import io.stowage.engine.state.Tables;
 
-/** Counts moves from their grant to the report that confirms them, and keeps what operators ask about a drain. Nothing of it below level 3 of the rules. */
+/**
+ * Tracks moves from their grant until a report confirms them, and records drain progress for operator queries. Used
+ * from feature level 3 on.
+ */
 public final class MoveAccounting {
     private final ClusterTable cluster;
     private final SteeringTable steering;
@@ -46,7 +49,7 @@ public final class MoveAccounting {
         rules = new BalanceRules(tables);
     }
 
-    /** Why a segment of a chunk is moved. */
+    /** Returns the purpose of a requested move off the chunk. */
     public MovePurpose purpose(final int chunk, final boolean isForBalance) {
         if (isForBalance && !chunks.isRemoving(chunk)) {
             return MovePurpose.BALANCE;
@@ -54,7 +57,9 @@ public final class MoveAccounting {
         return index.isEligible(chunk) ? MovePurpose.OWN : MovePurpose.EVACUATION;
     }
 
-    /** Whether the plan still wants anything off a chunk. An extent manager may not have heard yet that it does not. */
+    /**
+     * Returns whether the plan still calls for moves off the chunk. An extent manager may be acting on an older plan.
+     */
     public boolean isWanted(final int chunk, final int tier, final long nowMs) {
         if (freesSpace(chunk, tier)) {
             // The drain may have ended since the plan, and these moves may lower the spread.
@@ -78,12 +83,17 @@ public final class MoveAccounting {
         return false;
     }
 
-    /** Whether the moves that the plan wants off a chunk serve a drain: they have its limits, and no pause stops them. */
+    /**
+     * Returns whether the planned moves off the chunk free space for a drain. Such moves have a drain's limits and
+     * ignore a pause.
+     */
     public boolean freesSpace(final int chunk, final int tier) {
         return plan.get(chunk, tier, PlanTable.Correction.FREES_SPACE) != 0;
     }
 
-    /** A destination was sought for a move that the plan wants; one that only lacks a slot counts as found. */
+    /**
+     * Records whether a destination was found for a planned move. A destination that only lacks a slot counts as found.
+     */
     public void sought(final int chunk, final int tier, final boolean isFound) {
         if (cluster.level() < RulesLevel.V0_4) {
             return;
@@ -95,7 +105,7 @@ public final class MoveAccounting {
         }
     }
 
-    /** No chunk takes a segment that is to be moved or rebuilt. */
+    /** Records that a segment of a draining chunk found no destination, so that the next plan can free space for it. */
     public void unplaced(final int chunk, final int tier, final long bytes) {
         if (cluster.level() >= RulesLevel.V0_4 && chunks.isRemoving(chunk)) {
             final int pool = chunks.pool(chunk);
@@ -107,29 +117,29 @@ public final class MoveAccounting {
         }
     }
 
-    /** Whether moves that repair spread are granted now. */
+    /** Returns whether moves that repair spread are allowed now. */
     public boolean repairsSpread(final long nowMs) {
         return rules.spreadRepair(nowMs) == BalanceState.RUNNING;
     }
 
-    /** Whether locality moves off a chunk are granted now. */
+    /** Returns whether locality moves off the chunk are allowed now. */
     public boolean followsVolumes(final int chunk, final int tier, final long nowMs) {
         return rules.locality(chunks.pool(chunk), tier, nowMs) == BalanceState.RUNNING;
     }
 
-    /** A move for balance was answered. */
+    /** Records whether the extent manager's latest balance move is waiting for a slot. */
     public void answered(final int em, final ResultCode result) {
         ems.mover(em, Mover.IS_WAITING, result == ResultCode.NO_SLOT ? 1 : 0);
     }
 
-    /** A move off a chunk was granted. */
+    /** Counts a granted move off the chunk against the plan. */
     public void granted(final int chunk, final int tier, final long bytes) {
         plan.add(chunk, tier, OfTier.LEAVING, bytes);
         plan.set(chunk, tier, OfTier.OUT_LEFT, Math.max(0, plan.get(chunk, tier, OfTier.OUT_LEFT) - bytes));
         index.emptiest().follow(chunk);
     }
 
-    /** A move off a chunk was refused. */
+    /** Records a refused move off the chunk, for planning and for drain diagnostics. */
     public void refused(final int em, final int chunk, final ResultCode result, final Reason reason, final long nowMs) {
         if (chunks.isRemoving(chunk)) {
             ems.mover(em, Mover.REFUSED_AT, nowMs - cluster.pausedMs());
@@ -145,9 +155,11 @@ public final class MoveAccounting {
     }
 
     /**
-     * A report or a delta changes the nominal bytes on a chunk. Whether those that left were moved or deleted nobody tells, and the plan needs not know.
+     * Confirms outgoing moves when a report or delta changes a chunk's nominal bytes. Reports do not distinguish moved
+     * from deleted segments, and the plan does not need to.
      *
-     * @param arrivedBytes reserved before, and part of the growth now. From level 4 on they hide no segments that left.
+     * @param arrivedBytes the part of the growth that had been reserved. From feature level 4 on it is discounted, so
+     *     that arrivals do not mask departures.
      */
     public void settled(final int chunk, final int tier, final long growthBytes, final long arrivedBytes) {
         final long bytes = (cluster.level() >= RulesLevel.V0_4 ? arrivedBytes : 0) - growthBytes;
@@ -172,7 +184,7 @@ public final class MoveAccounting {
         }
     }
 
-    /** The removal of a chunk has begun, or was cancelled. */
+    /** Resets a chunk's drain progress and schedules a new plan, after its removal was started or cancelled. */
     public void removalChanged(final int chunk, final long nowMs) {
         if (cluster.level() < RulesLevel.V0_3) {
             return;
@@ -188,7 +200,7 @@ public final class MoveAccounting {
         steering.set(Field.IS_DUE, true);
     }
 
-    /** The rules rose to level 3: removals that are under way count from now. */
+    /** Starts tracking the drains that are already running when the feature level rises to 3. */
     public void begin(final long nowMs) {
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
             if (chunks.isUsed(chunk) && chunks.isRemoving(chunk)) {
@@ -197,7 +209,6 @@ public final class MoveAccounting {
         }
     }
 
-    /** A chunk goes. */
     public void chunkRemoved(final int chunk) {
         plan.forgetChunk(chunk);
     }

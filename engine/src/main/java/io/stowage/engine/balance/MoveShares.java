@@ -16,20 +16,20 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Shares what should leave a chunk among the extent managers by what they hold there, without a table of all pairs: each one's rows are walked once a plan, some with each
- * heartbeat.
+ * Divides the bytes to move off a chunk among the extent managers, in proportion to their data on it. To avoid a table
+ * of all pairs, each extent manager's space rows are scanned once per plan, some on each heartbeat.
  *
  * <pre>
  *  share = floor(out x walked / holdings + offset) - given,   in whole segments
  * </pre>
  *
- * What rounding takes from one goes to the next, so the sum is right also where each of a thousand would get a tenth of a segment. The offset changes from plan to plan,
- * so that less than one segment is moved as often as it should be.
+ * Rounding remainders carry over to the next extent manager, so the total is right even if each of a thousand is due a
+ * tenth of a segment. The offset varies between plans, so a fraction of a segment is moved with the right probability.
  */
 public final class MoveShares {
     private static final int ROWS_PER_HEARTBEAT = 2_048;
 
-    /** Half of the longest reply that the smallest term of a channel carries. */
+    /** Keeps a reply within half the maximum message length of the smallest Aeron term buffer. */
     private static final int MOVES_PER_HEARTBEAT = 256;
 
     private final SteeringTable steering;
@@ -46,12 +46,12 @@ public final class MoveShares {
         chunks = tables.chunks;
     }
 
-    /** The plan that the moves of a reply belong to. */
+    /** Returns the number of the current plan, to which the moves in a reply belong. */
     public long plan() {
         return steering.get(Field.PLAN);
     }
 
-    /** Ends the reply to a heartbeat, from level 3 of the rules on. */
+    /** Appends the extent manager's share of moves to its heartbeat reply. Used from feature level 3 on. */
     public void answer(final int em, final boolean takesMoves, final EmHeartbeatReplyEncoder reply) {
         ems.mover(em, Mover.TAKES_MOVES, takesMoves ? 1 : 0);
         final EmHeartbeatReplyEncoder.MovesEncoder moves = reply.movesCount(MOVES_PER_HEARTBEAT);
@@ -63,12 +63,13 @@ public final class MoveShares {
 
     private void walk(final int em, final EmHeartbeatReplyEncoder.MovesEncoder moves) {
         if (ems.mover(em, Mover.PLAN) == plan() && ems.mover(em, Mover.IS_WAITING) != 0) {
-            // Most of a large plan cannot be moved within its period: telling it would be work for nothing.
+            // It is already waiting for slots. Most of a large plan cannot be moved within one period, so sending more
+            // is wasted work.
             return;
         }
         ems.mover(em, Mover.IS_WAITING, 0);
         int row = (int) ems.mover(em, Mover.NEXT_ROW) - 1;
-        // A walk that a plan has overtaken goes on, or its last rows would never have their turn.
+        // An unfinished scan continues into the new plan, or its last rows would never be reached.
         if (row == RowTable.NONE && ems.mover(em, Mover.PLAN) != plan()) {
             row = ems.firstSpaceRow(em);
         }

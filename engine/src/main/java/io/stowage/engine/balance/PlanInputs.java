@@ -16,10 +16,10 @@ import io.stowage.engine.state.Term;
 import java.util.function.IntPredicate;
 
 /**
- * What a plan needs to know about the chunks of one tier of a pool, by position in the topology. Sizes are bytes.
+ * Caches the planner's inputs for the chunks of a pool's tier, indexed by topology position. Sizes are in bytes.
  *
- * <p>A plan passes over the chunks many times in topology order, which would miss the cache in five tables for each chunk. So the tables are
- * read once, in row order, into 64 bytes for each chunk.
+ * <p>Planning scans the chunks many times in topology order, which would cause cache misses in five tables per chunk.
+ * The tables are therefore read once, in row order, into 64 bytes per chunk.
  */
 final class PlanInputs {
     private static final int CAPACITY = 0;
@@ -29,7 +29,7 @@ final class PlanInputs {
     private static final int SPARSE_PPM = 4;
     private static final int UNDER_WAY = 5;
     private static final int LOCAL = 6;
-    /** The role's ordinal, shifted left; the lowest bit: whether the chunk is eligible. */
+    /** The role's ordinal, shifted left by one. The lowest bit is set if the chunk is eligible. */
     private static final int STATE = 7;
 
     private static final int FIELDS = 8;
@@ -65,7 +65,7 @@ final class PlanInputs {
         values = new long[chunks.capacity() * FIELDS];
     }
 
-    /** Reads the positions of a pool; {@code leaves} tests the row of a chunk. */
+    /** Reads the inputs for a pool's position range. {@code leaves} selects, by row, the chunks to be drained. */
     void read(final int start, final int end, final int tierCode, final IntPredicate leaves) {
         tier = tierCode;
         thinUsed = thinNominal = segments = 0;
@@ -119,12 +119,18 @@ final class PlanInputs {
         return disks.isAiling(chunk) ? BalanceRole.AILING : BalanceRole.SHARES;
     }
 
-    /** That weight is known only when the whole pool has been read. */
+    /**
+     * Returns whether the chunk's load depends on the pool's thin sparseness, which is known only after all chunks are
+     * read.
+     */
     private boolean dependsOnThinWeight(final int position) {
         return unmeasured(position) != 0 || role(position) == BalanceRole.LOST;
     }
 
-    /** A lost chunk measures nothing any more: what is still to be rebuilt of it is what the reports say. */
+    /**
+     * Returns the chunk's load using the pool's thin sparseness. A lost chunk sends no measurements, so its load is
+     * estimated from the space reports.
+     */
     private long weighedLoad(final int position) {
         final int chunk = order.chunk(position);
         return role(position) == BalanceRole.LOST
@@ -155,17 +161,19 @@ final class PlanInputs {
         return values[position * FIELDS + SPARSE_PPM];
     }
 
-    /** Stored bytes of unconfirmed moves off the chunk. */
+    /** Returns the stored bytes of unconfirmed moves off the chunk. */
     long underWay(final int position) {
         return values[position * FIELDS + UNDER_WAY];
     }
 
-    /** Stored bytes of the chunk's local replicas. */
+    /** Returns the stored bytes of the chunk's local replicas. */
     long local(final int position) {
         return values[position * FIELDS + LOCAL];
     }
 
-    /** Never {@link BalanceRole#BOUND}, which only the targets can tell. */
+    /**
+     * Returns the chunk's role. It is never {@link BalanceRole#BOUND}, which is assigned when the targets are computed.
+     */
     BalanceRole role(final int position) {
         return ROLES[(int) (values[position * FIELDS + STATE] >> 1)];
     }
@@ -182,12 +190,12 @@ final class PlanInputs {
         return thinUsed > 0;
     }
 
-    /** Of all chunks. */
+    /** Returns the total number of segments in the pool's tier. */
     long segments() {
         return segments;
     }
 
-    /** Whether space is reserved for a copy to any chunk. */
+    /** Returns whether any chunk has space reserved for an incoming copy. */
     boolean hasCopies() {
         return hasCopies;
     }

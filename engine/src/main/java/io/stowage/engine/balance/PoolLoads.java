@@ -13,7 +13,10 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
 import java.util.Arrays;
 
-/** Size and allocation of each tier of each pool, in bytes. Lost and leaving chunks are left out, because their free space takes no data, and so are prefetched placements. Reusable. */
+/**
+ * Sums the capacity and allocated bytes of each tier of each pool. Lost and draining chunks are excluded, because their
+ * free space is unusable. Prefetched placements are excluded too. An instance is reusable.
+ */
 public final class PoolLoads {
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
@@ -39,7 +42,7 @@ public final class PoolLoads {
         leftOutAllocated = new long[pinned.length];
     }
 
-    /** Reads all chunks. */
+    /** Recomputes the totals from all chunks. */
     public void sum() {
         Arrays.fill(capacity, 0);
         Arrays.fill(allocated, 0);
@@ -85,7 +88,7 @@ public final class PoolLoads {
         return allocated[pool * SpaceClass.TIERS + tier];
     }
 
-    /** The PRIORITIZED part of what is allocated on PERFORMANCE. */
+    /** Returns the prioritized bytes allocated on the pool's PERFORMANCE tier. */
     public long pinned(final int pool) {
         return pinned[pool];
     }

@@ -18,9 +18,11 @@ import io.stowage.engine.state.SteeringTable.Field;
 import io.stowage.engine.state.Tables;
 
 /**
- * The {@link Modes} of each pool, from feature level 4 on. The cluster's modes, which older clients read, are then the most urgent ones of any pool.
+ * Computes the {@link Modes} of each pool, from feature level 4 on. The cluster-wide modes, which older clients read,
+ * are the most urgent ones of any pool.
  *
- * <p>Pinned data cannot sink, so SLOW and NORMAL go by the fill of the space that it leaves. FAST keeps writes from being refused, and goes by the whole fill.
+ * <p>Pinned data cannot sink, so the sink modes SLOW and NORMAL depend on the usage of the unpinned space. FAST
+ * prevents refused writes, so it depends on the usage of the whole tier.
  */
 public final class PoolModes {
     private static final int ELEVATE_STOPPED = Modes.ELEVATE_ALLOWED + 1;
@@ -41,7 +43,7 @@ public final class PoolModes {
         loads = new PoolLoads(tables, index);
     }
 
-    /** {@return whether any mode has changed} */
+    /** Updates the modes of all pools, and returns whether any changed. */
     boolean follow(final long nowActiveMs) {
         activeMs = nowActiveMs;
         isChanged = false;
@@ -122,7 +124,7 @@ public final class PoolModes {
 
     private void enter(final int pool, final Mode mode, final int next) {
         final long step = pools.step(pool, mode);
-        // FAST sinks data that is in use: for as long as it stayed, it would go on emptying the tier.
+        // FAST also sinks data that is in use, so it ends without delay rather than keep emptying the tier.
         final boolean mayRelax = (mode == Mode.DRAIN && step == DrainMode.FAST.value())
                 || activeMs - pools.stepSinceMs(pool, mode) >= config.value(Setting.MODE_STAY_MS);
         if (next > step || (next < step && mayRelax)) {
@@ -131,7 +133,7 @@ public final class PoolModes {
         }
     }
 
-    /** Counts extents as wide as the widest in that tier. */
+    /** Returns how many more extents can be elevated, assuming the largest width in use on the PERFORMANCE tier. */
     private long fittingElevates(final int pool) {
         final long freeBytes = belowElevateLoad(loads.usable(pool, PERFORMANCE), loads.allocated(pool, PERFORMANCE));
         final long extentBytes = config.value(Setting.EXTENT_BYTES) * Math.max(1, widths.widest(pool, PERFORMANCE));

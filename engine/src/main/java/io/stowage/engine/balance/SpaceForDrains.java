@@ -12,11 +12,15 @@ import io.stowage.engine.state.Tables;
 import java.util.function.IntPredicate;
 
 /**
- * Unblocks a drain whose last segments have siblings on all chunks with free space, from level 4 on: the full chunks pass other segments on to these. Such a move goes
- * to a chunk that has more free space, so they end. They keep the spread until a plan passes without one.
+ * Unblocks a drain whose remaining segments have siblings on every chunk with free space, by moving other segments off
+ * the full chunks (feature level 4 and later). Each such move goes to a chunk with more free space, so the process
+ * terminates. The moves preserve spread until a whole plan passes without one.
  */
 final class SpaceForDrains {
-    /** With one more than the drain needs, a chunk can take what another passes on. */
+    /**
+     * Minimum segments to free per chunk: one for the drain, and one so that the chunk can take a segment from another
+     * full chunk.
+     */
     private static final int LEAST_SEGMENTS = 2;
 
     private final ClusterTable cluster;
@@ -39,7 +43,7 @@ final class SpaceForDrains {
         isRemoving = tables.chunks::isRemoving;
     }
 
-    /** By the targets that were found last; returns whether any chunk should free space. */
+    /** Decides, from the latest targets, whether full chunks should free space for a drain, and returns true if so. */
     boolean plan(final long nowMs) {
         final int pool = targets.pool();
         final int tier = targets.tier();
@@ -65,7 +69,7 @@ final class SpaceForDrains {
         return frees;
     }
 
-    /** What should leave a chunk, bytes as stored. */
+    /** Returns the stored bytes that should move off the chunk to free space for the drain. */
     long toGive(final int position) {
         return shareBytes > 0 && isFull(position) ? shareBytes : 0;
     }

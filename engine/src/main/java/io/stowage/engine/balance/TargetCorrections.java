@@ -12,11 +12,13 @@ import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 
 /**
- * Applies to the targets what {@link BalanceSearch} has stored, as long as the pool has the same chunks in the same roles. It changes no table.
+ * Adjusts the balance targets with the results stored by {@link BalanceSearch}, as long as the pool's chunks and their
+ * roles are unchanged. It changes no table.
  *
  * <ul>
- *   <li>After a search, or a run over thin data, each target is shifted to what its chunk held then.
- *   <li>During a run over thin data, a chunk either gives or gains, unless it is as far off as starts a run. So a fill that varies is not chased.
+ *   <li>After a search, or a run over thin data, each target is shifted to the load that its chunk had at the end.
+ *   <li>During a run over thin data, a chunk only sends or only receives, unless it deviates enough to start a run.
+ *       Fluctuating usage therefore does not move data back and forth.
  * </ul>
  */
 final class TargetCorrections {
@@ -25,7 +27,7 @@ final class TargetCorrections {
     private final PoolTable pools;
     private final PlanTable plan;
 
-    /** By position. */
+    /** The targets before correction, indexed by topology position. */
     private final long[] uncorrected;
 
     private long layout;
@@ -41,7 +43,9 @@ final class TargetCorrections {
         uncorrected = new long[tables.chunks.capacity()];
     }
 
-    /** The arrays are those of the targets, by position. */
+    /**
+     * Corrects {@code targets} and {@code roles} in place. Both belong to {@code found} and are indexed by position.
+     */
     void apply(final BalanceTargets found, final long[] targets, final BalanceRole[] roles) {
         final int pool = found.pool();
         final int tier = found.tier();
@@ -72,7 +76,7 @@ final class TargetCorrections {
     private boolean isSlightlyPast(final BalanceTargets found, final int position) {
         final long past = (found.target(position) - found.load(position))
                 * plan.get(found.chunk(position), found.tier(), Correction.DIRECTION);
-        // Thin segments count twice until they are measured, so the run must not end on that.
+        // Thin segments count twice until they are measured, so such an overshoot must not end the run.
         return past > 0
                 && found.inputs().unmeasured(position) == 0
                 && past < ConfigTable.share(found.capacity(position), config.value(Setting.BALANCE_START_PPM));
@@ -91,7 +95,7 @@ final class TargetCorrections {
         return ClusterTable.drawn(hash + value, 0);
     }
 
-    /** The target that the sums alone give. */
+    /** Returns the target computed from totals alone. */
     long uncorrected(final int position) {
         return uncorrected[position];
     }

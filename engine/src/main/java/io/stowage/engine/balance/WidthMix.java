@@ -6,10 +6,11 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.Tables;
 
 /**
- * How much data has to be outside any r places, where a place holds one segment of an extent: w - r segments of each extent of width w.
+ * Bounds the amount of data that must lie outside any r hosts. A host holds at most one segment of an extent, so this
+ * is w - r segments of each extent of width w.
  *
- * <p>Reports name the widths in use, but not their shares. Where segments are thick and of one size, the number of extents in the spread reports gives the mean width.
- * That is exact for two widths, and bounds the result for more.
+ * <p>Reports list the widths in use, but not their shares. If all segments are thick and equal in size, the extent
+ * count in the spread reports gives the mean width. The result is then exact for two widths, and bounded for more.
  */
 final class WidthMix {
     private final ChunkTable chunks;
@@ -17,7 +18,7 @@ final class WidthMix {
     private final SpreadReports reports;
     private long widths;
 
-    /** Of one segment of each extent; 0: not known. */
+    /** The number of extents times the segment size, or 0 if unknown. */
     private long layerBytes;
 
     WidthMix(final Tables tables) {
@@ -33,7 +34,10 @@ final class WidthMix {
                 : reports.extents(targets.pool(), targets.tier(), nowMs) * commonSegmentBytes(targets);
     }
 
-    /** 0 unless the mean is the same on every chunk. Its count of segments may include copies that run. */
+    /**
+     * Returns the segment size if its mean is the same on every chunk, or else 0. A chunk's segment count may include
+     * incoming copies.
+     */
     private long commonSegmentBytes(final BalanceTargets targets) {
         final int tier = targets.tier();
         long bytes = 0;
@@ -64,14 +68,20 @@ final class WidthMix {
         return Long.SIZE - 1 - Long.numberOfLeadingZeros(widths);
     }
 
-    /** The upper bound: all extents are of the narrowest or the widest width. */
+    /**
+     * Returns an upper bound on the bytes that must lie outside that many hosts, by assuming that every extent has the
+     * smallest or the largest width.
+     */
     long mostOutside(final int places, final long totalBytes) {
         return isKnown() && totalBytes < layerBytes * widest()
                 ? (long) Math.ceil(outside(places, totalBytes, narrowest(), widest()))
                 : Math.ceilDiv(totalBytes, widest()) * (widest() - places);
     }
 
-    /** The lower bound, if the mix {@link #isKnown}: all extents are of the two widths next to the mean. */
+    /**
+     * Returns a lower bound on the bytes that must lie outside that many hosts, by assuming that every extent has one
+     * of the two widths nearest the mean. Requires {@link #isKnown}.
+     */
     long leastOutside(final int places, final long totalBytes) {
         final long upToMean = widths & ((2L << Math.min(widest(), totalBytes / layerBytes)) - 1);
         final long beyond = widths & ~upToMean;

@@ -1,14 +1,15 @@
 /**
- * What is moved, and when. {@link io.stowage.engine.balance.BalanceTargets} is the planner; the rest runs it and keeps its books.
+ * Decides which data moves for balance and drains, and when. {@link io.stowage.engine.balance.BalanceTargets} computes
+ * the target loads; the other classes schedule and track the moves.
  *
  * <pre>
- *  each period       PlanInputs                                reads the tables once
- *                    BalanceTargets, Imbalance, BalanceRules   what should each chunk hold, how far off is it, does balance run
- *                    BalanceSearch, TargetCorrections          learn from refusals which targets cannot be reached
- *                    SpaceForDrains, DrainBounds               make room for a drain that is stuck; say whether it ends
- *                    BalancePlanner                            writes that into the plan
- *  each heartbeat    MoveShares                                tells the extent manager its share of what should leave
- *  each move         placement.MoveChoice, MoveAccounting      picks the destination; counts what leaves until a report confirms it
+ *  each period     PlanInputs                               reads the tables once
+ *                  BalanceTargets, Imbalance, BalanceRules  compute targets, deviations, and whether balance runs
+ *                  BalanceSearch, TargetCorrections         detect unreachable targets from refused moves
+ *                  SpaceForDrains, DrainBounds              free space for a stuck drain; check its feasibility
+ *                  BalancePlanner                           writes the results to the plan
+ *  each heartbeat  MoveShares                               sends the extent manager its share of the moves
+ *  each move       placement.MoveChoice, MoveAccounting     pick the destination; track the move until reported
  * </pre>
  */
 @NullMarked

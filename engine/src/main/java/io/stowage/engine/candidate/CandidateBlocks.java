@@ -5,16 +5,16 @@ import io.stowage.engine.table.TableBuffer;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * What a candidate is found and compared by, and what a grant changes while the chunk has slack, in a quarter of a line.
+ * Packs the values that placement reads and updates for each candidate chunk into a quarter of a cache line.
  *
  * <pre>
  *  for each tier and position, 16 bytes
- *    0 weight      4 views: a bit for each of the tier       8 filled: what is allocated
- *   12 slack: what may come while no view changes, at least so much
+ *    0 weight      4 views: one bit per view of the tier      8 filled: allocated space
+ *   12 slack: a lower bound on what can be allocated before the chunk leaves a view
  * </pre>
  *
- * All of these count MiB; the weight is the capacity by the health score, at least 1. Four positions are a block, which is a cache line and what trees count
- * by. A position is told by its <i>lane</i> where several of its figures are looked at.
+ * Sizes are in MiB. The weight is the capacity scaled by the health score, and at least 1. Four positions form a block,
+ * which is one cache line and one leaf of the weight tree. A <i>lane</i> is the byte offset of one position's values.
  */
 final class CandidateBlocks {
     static final int MIB_SHIFT = 20;
@@ -43,17 +43,17 @@ final class CandidateBlocks {
         return (int) Math.min(mib, Integer.MAX_VALUE);
     }
 
-    /** Blocks for so many positions. */
+    /** Returns the number of blocks needed for that many positions. */
     static int count(final int positions) {
         return (positions + LANES - 1) / LANES;
     }
 
-    /** The block in which a position stands. */
+    /** Returns the block that contains a position. */
     static int of(final int position) {
         return position >> LANES_SHIFT;
     }
 
-    /** First position of the block in which a position stands. */
+    /** Returns the first position of the block that contains a position. */
     static int start(final int position) {
         return position & -LANES;
     }
@@ -87,8 +87,8 @@ final class CandidateBlocks {
     }
 
     /**
-     * Fills each of some chunks, none of which comes twice, by so many MiB. False and nothing done where one has not as much slack: then
-     * it may leave a view.
+     * Adds {@code mib} to the allocated space of each segment's chunk; the chunks must be distinct. Returns false and
+     * changes nothing if any has too little slack, because it might leave a view.
      */
     boolean fill(final PlacedSegments segments, final int from, final int to, final int mib) {
         final int tier = SpaceClass.tier(segments.spaceClass());
@@ -107,14 +107,14 @@ final class CandidateBlocks {
         return true;
     }
 
-    /** Share of the capacity that is allocated after another segment of so many MiB. */
+    /** Returns the chunk's allocated space plus {@code more} MiB, divided by its weight. */
     double filledShare(final int lane, final long more) {
         return (double) (filled(lane) + more) / weight(lane);
     }
 
     /**
-     * 1 if the share of the capacity that is allocated after another segment of so many MiB is smaller than that of another lane, else 0:
-     * the sign of a difference of products, which are exact.
+     * Returns 1 if {@code lane} has a smaller {@link #filledShare} than {@code other}, or else 0. Cross-multiplication
+     * makes the comparison exact.
      */
     int lessFilled(final int lane, final int other, final long more) {
         final long here = (filled(lane) + more) * weight(other);
@@ -122,7 +122,7 @@ final class CandidateBlocks {
         return (int) ((here - there) >>> (Long.SIZE - 1));
     }
 
-    /** Bits of the views of one tier that a position is in. */
+    /** Returns the bit mask of the tier's views that contain the position. */
     int mask(final int position, final int tier) {
         return buffer.getInt(lane(position, tier) + VIEWS) << CandidateView.first(tier);
     }
@@ -132,12 +132,15 @@ final class CandidateBlocks {
         buffer.putInt(at, buffer.getInt(at) ^ changed >>> CandidateView.first(tier));
     }
 
-    /** Weight of a position in a view of a tier; zero where it is not in. */
+    /** Returns the position's weight, or 0 if it is not in the view. */
     int weightIn(final int view, final int tier, final int position) {
         return weightIn(lane(position, tier), view - CandidateView.first(tier));
     }
 
-    /** The position of a block in which a weight falls, from 0 to what the block weighs in the view, exclusive. */
+    /**
+     * Returns the position in block {@code found} that contains a cumulative weight, which must be below the block's
+     * total in the view.
+     */
     int find(final int view, final int tier, final int found, final long weight) {
         final int first = lane(found * LANES, tier);
         final int bit = view - CandidateView.first(tier);
@@ -150,14 +153,20 @@ final class CandidateBlocks {
         return found * LANES + at;
     }
 
-    /** 1 as often as the weight of a position is of the largest, by 32 random bits; else, and where it is not in the view, 0. */
+    /**
+     * Returns 1 with probability weight / {@code largest}, given 32 random bits, or else 0. Always returns 0 for a
+     * position outside the view.
+     */
     int hit(final int view, final int tier, final int position, final long random, final int largest) {
         final long both = buffer.getLong(lane(position, tier) + WEIGHT);
         final long isLess = (random * largest - (both << Integer.SIZE)) >>> (Long.SIZE - 1);
         return (int) (isLess & (both >>> (Integer.SIZE + view - CandidateView.first(tier))));
     }
 
-    /** Weight and views are read together: the weight is the low half. */
+    /**
+     * Returns the lane's weight if the view bit is set, or else 0. One read fetches both fields; the weight is the low
+     * half.
+     */
     private int weightIn(final int lane, final int bit) {
         final long both = buffer.getLong(lane + WEIGHT);
         return (int) both & -(int) ((both >>> (Integer.SIZE + bit)) & 1);

@@ -4,7 +4,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.table.Invariant;
 
-/** Holds what {@link CandidateViews} have followed against what the tables say, position by position. */
+/** Verifies the incrementally maintained {@link CandidateViews} against the tables, position by position. */
 final class CandidateCheck {
     private final ChunkTable chunks;
     private final TopologyOrder order;

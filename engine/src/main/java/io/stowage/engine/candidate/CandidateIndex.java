@@ -8,15 +8,15 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 
 /**
- * Which chunks can take a segment, for every set of limits, in the order of the topology.
+ * Indexes the chunks that can take a segment, for each set of allocation limits, in topology order.
  *
- * <p>A chunk that has room for a whole extent is in the {@link CandidateView}s of the limits that it fulfils, with its capacity as the
- * weight: what is drawn is drawn from these. A chunk with less room has that room in a tree of maxima instead, so that
- * the last space of a cluster is found as surely. {@link CandidateViews} hold both; this class keeps them, and all else that is derived from
- * the tables, up to date.
+ * <p>A chunk with space for a whole extent is in the matching {@link CandidateView}s, from which placement draws at
+ * random, weighted by capacity. The free space of fuller chunks is kept in a max-tree instead, so that the last space
+ * in a cluster is still found. {@link CandidateViews} holds both; this class keeps them and the other derived
+ * structures up to date.
  *
- * <p>Everything is derived: after a change of the topology or the configuration it is made anew when somebody asks. While an item of a
- * reservation is placed it may be ahead of the tables; {@code space.Grant} says when.
+ * <p>Everything is derived from the tables, and rebuilt on demand after a topology or configuration change. While a
+ * reservation item is being placed, the index may be ahead of the tables; see {@code space.Grant}.
  */
 public final class CandidateIndex {
     private static final int FEW_CHANGES = 1_024;
@@ -37,7 +37,6 @@ public final class CandidateIndex {
     private boolean isStale = true;
     private long statesChanged;
 
-    /** Takes the memory. */
     public CandidateIndex(final Tables tables, final FormerLimit.Factory formerLimit) {
         chunks = tables.chunks;
         config = tables.config;
@@ -54,18 +53,21 @@ public final class CandidateIndex {
         prefetch = new PrefetchAllowance(tables, this, order);
     }
 
-    /** The topology or the configuration changed, or the tables were loaded: all is made anew before the next decision. */
+    /**
+     * Forces a rebuild before the next decision. Call it after the topology or configuration changes, or a snapshot is
+     * loaded.
+     */
     public void invalidate() {
         isStale = true;
         emptiest.close();
     }
 
-    /** {@return whether {@link #prepare} would make all of it anew, after a change that it cannot follow} */
+    /** {@return whether the next {@link #prepare} will rebuild the index} */
     public boolean isStale() {
         return isStale;
     }
 
-    /** Makes all of it anew if anything has changed that it cannot follow. To be called before each decision. */
+    /** Rebuilds the index if it is stale. Call it before each decision. */
     public void prepare() {
         if (isStale) {
             rebuild();
@@ -99,10 +101,10 @@ public final class CandidateIndex {
     }
 
     /**
-     * A chunk's space changed.
+     * Updates the index after a chunk's allocated space has changed.
      *
-     * @param delta        of what is allocated there, bytes.
-     * @param nominalDelta of what counts towards the oversubscription, bytes.
+     * @param delta the change in allocated bytes.
+     * @param nominalDelta the change in the bytes that count towards oversubscription.
      */
     public void spaceChanged(final int chunk, final int tier, final long delta, final long nominalDelta) {
         if (!isStale) {
@@ -119,7 +121,7 @@ public final class CandidateIndex {
         }
     }
 
-    /** A chunk takes more or fewer copies. */
+    /** Updates the rebuild headroom after the space reserved for copies to a chunk has changed. */
     public void copiesChanged(final int chunk, final int tier) {
         if (!isStale) {
             headroom.changed(chunk, tier);
@@ -127,9 +129,10 @@ public final class CandidateIndex {
     }
 
     /**
-     * Counts segments of one extent before they stand in the tables, where these figures tell all that a decision looks at.
+     * Adds segments of one extent to the index before they are written to the tables, provided that the next decision
+     * can rely on the index alone.
      *
-     * @return false where nothing was done: {@link #count} must follow, once the tables have them.
+     * @return false if nothing was done; the caller must then update the tables and call {@link #count}.
      */
     public boolean countAhead(final PlacedSegments segments, final int from, final int to) {
         if (allRooms.isOpen() || !views.fill(segments, from, to)) {
@@ -139,7 +142,7 @@ public final class CandidateIndex {
         return true;
     }
 
-    /** Counts segments of one extent that stand in the tables. */
+    /** Adds segments of one extent to the index after they were written to the tables. */
     public void count(final PlacedSegments segments, final int from, final int to) {
         final int tier = SpaceClass.tier(segments.spaceClass());
         final long bytes = segments.bytes();
@@ -158,8 +161,8 @@ public final class CandidateIndex {
     }
 
     /**
-     * Follows what changed of a chunk's space, but for the sums of its pool. True where the chunk is far from any limit before and
-     * after, so that its headroom need not be measured anew.
+     * Applies a space change to a chunk's entries, but not to its pool's totals. Returns true if the chunk is far from
+     * all limits before and after, and both deltas are equal; the caller must then call {@link FormerLimit#filled}.
      */
     private boolean follow(
             final int chunk, final int tier, final int position, final long delta, final long nominalDelta) {
@@ -178,14 +181,15 @@ public final class CandidateIndex {
     }
 
     /**
-     * What a change takes of the slack, at most, MiB. On PERFORMANCE the share of prioritized data gains nothing by other data.
+     * Returns the most slack that a change can consume, in MiB. On PERFORMANCE it is never negative, because freeing
+     * other data adds nothing to the prioritized share.
      */
     private static long taken(final int tier, final long delta, final long nominalDelta) {
         final long most = Math.max(delta, nominalDelta);
         return CandidateViews.mib(tier == SpaceClass.PERFORMANCE ? Math.max(0, most) : most);
     }
 
-    /** A chunk's capacity, tiers or state changed. */
+    /** Updates the index after a chunk's capacity, tiers or state have changed. */
     public void chunkChanged(final int chunk) {
         if (isStale) {
             return;
@@ -204,7 +208,7 @@ public final class CandidateIndex {
         giveUpAfterMany(viewsChanged);
     }
 
-    /** A reposition took a slot of a chunk, or gave it back. */
+    /** Updates the index after a reposition has taken or released a slot on the chunk. */
     public void slotsChanged(final int chunk) {
         if (!isStale) {
             slots.follow(chunk, order.position(chunk));
@@ -212,11 +216,7 @@ public final class CandidateIndex {
         }
     }
 
-    /**
-     * A chunk's capacity is about to change.
-     *
-     * @param delta bytes.
-     */
+    /** Updates the pool's totals before a chunk's capacity changes by {@code delta} bytes. */
     public void capacityChanged(final int chunk, final int tier, final long delta) {
         if (!isStale) {
             final int pool = order.pool(order.position(chunk));
@@ -226,8 +226,8 @@ public final class CandidateIndex {
     }
 
     /**
-     * Where a large share of the chunks comes or goes between two decisions, making all anew is cheaper than following each.
-     * Never by a grant: what a decision reads must be true to its end.
+     * Invalidates the index if many chunks change state between two decisions, because a rebuild is then cheaper than
+     * single updates. Grants never cause this, since the index must stay valid throughout a decision.
      */
     private void giveUpAfterMany(final boolean viewsChanged) {
         statesChanged += viewsChanged ? 1 : 0;
@@ -236,32 +236,32 @@ public final class CandidateIndex {
         }
     }
 
-    /** Whether a chunk takes new segments at all: no {@link ChunkFilter} of its state stops it. */
+    /** Returns whether the chunk's state allows new segments; see {@link ChunkFilter}. */
     public boolean isEligible(final int chunk) {
         return eligibility.isEligible(chunk);
     }
 
-    /** {@return the order of the chunks, as of the last {@link #prepare}} */
+    /** {@return the topology order of the chunks, as of the last {@link #prepare}} */
     public TopologyOrder order() {
         return order;
     }
 
-    /** {@return which chunks can take a segment, as of the last {@link #prepare} and what changed since} */
+    /** {@return the chunks that can take a segment; valid after {@link #prepare}} */
     public CandidateViews views() {
         return views;
     }
 
-    /** {@return the slots that are free, as of the last {@link #prepare} and what changed since} */
+    /** {@return the free slots of each chunk; valid after {@link #prepare}} */
     public FreeSlots slots() {
         return slots;
     }
 
-    /** {@return where moves go} */
+    /** {@return the index used to choose the destinations of moves} */
     public EmptiestChunks emptiest() {
         return emptiest;
     }
 
-    /** {@return what the pools have and hold, as of the last {@link #prepare} and what changed since} */
+    /** {@return the capacity and allocated space of each pool; valid after {@link #prepare}} */
     public PoolFill fill() {
         return fill;
     }
@@ -270,27 +270,27 @@ public final class CandidateIndex {
         return prefetch;
     }
 
-    /** {@return the limit of new data} */
+    /** {@return the limit on new data from feature level 3 on} */
     public RebuildHeadroom headroom() {
         return headroom;
     }
 
-    /** {@return the limit of new data by the rules of levels 1 and 2} */
+    /** {@return the limit on new data at feature levels 1 and 2} */
     public FormerLimit former() {
         return former;
     }
 
-    /** {@return how often the state, the tiers or the capacity of any chunk has changed} */
+    /** {@return a counter that increases when any chunk's state, tiers or capacity change} */
     public long stateChanges() {
         return fill.stateChanges();
     }
 
-    /** {@return the room of all chunks, to be opened for a view} */
+    /** {@return the free space of all chunks; a view must be opened before it is read} */
     public RoomIndex rooms() {
         return allRooms;
     }
 
-    /** Recomputes every mask, sum, weight and maximum from the tables. */
+    /** Checks every mask, sum, weight and maximum against the tables, unless the index is stale. */
     public void verify() {
         if (!isStale) {
             views.verify(chunks);

@@ -3,24 +3,25 @@ package io.stowage.engine.candidate;
 import io.stowage.engine.state.SpaceClass;
 
 /**
- * Numbers the groups of chunks that a request may draw from. A view is a set of limits and a level of water: a chunk is in it
- * if by these limits it has room for a whole extent, and, in the lower of the two, if it stays below the high-water mark.
+ * Numbers the <i>views</i>: the groups of chunks from which placement draws. A view contains the chunks that have space
+ * for a whole extent under one <i>limit set</i> (a space class, for new data or for data that protects redundancy).
+ * Each limit set has a second view of only those chunks that would stay below the high-water mark.
  *
  * <pre>
  *  CAPACITY      0 to  7    4 thin   2 protects   1 below the high-water mark
  *  PERFORMANCE   8 to 23    8 prioritized, above 8; the rest as in CAPACITY, where the priority changes no limit
  * </pre>
  *
- * A mask has a bit for each view. Without the lowest bit, halved, the number is that of a room: a set of limits alone.
+ * A mask has one bit per view. A view's number divided by two is the number of its limit set.
  */
 public final class CandidateView {
-    /** How many views there are. */
+    /** The number of views. */
     static final int COUNT = 24;
 
-    /** How many sets of limits there are. */
+    /** The number of limit sets. */
     static final int ROOMS = COUNT / 2;
 
-    /** The bits of a mask that tell of ample room, whatever the water. */
+    /** The mask of the views that ignore the high-water mark. */
     static final int AMPLE_BITS = 0x555555;
 
     private static final int BELOW_HIGH_WATER = 1;
@@ -31,16 +32,15 @@ public final class CandidateView {
 
     private CandidateView() {}
 
-    /** Number of a set of limits: from 0 to {@link #ROOMS} - 1. */
+    /** Returns the number of a limit set, from 0 to {@link #ROOMS} - 1. */
     public static int room(final int spaceClass, final boolean protects) {
         return view(spaceClass, protects, false) >> 1;
     }
 
     /**
-     * Number of a view.
+     * Returns the number of a view, from 0 to {@link #COUNT} - 1.
      *
-     * @param belowHighWater whether only chunks below the high-water mark count.
-     * @return from 0 to {@link #COUNT} - 1.
+     * @param belowHighWater whether to include only chunks that would stay below the high-water mark.
      */
     public static int view(final int spaceClass, final boolean protects, final boolean belowHighWater) {
         final int limits = (SpaceClass.isThin(spaceClass) ? THIN : 0)
@@ -51,7 +51,7 @@ public final class CandidateView {
                 : PERFORMANCE_FIRST + ((SpaceClass.priority(spaceClass) * PRIORITIZED) | limits);
     }
 
-    /** Space class of a set of limits; where the priority changes nothing, NORMAL. */
+    /** Returns the space class of a limit set. The priority is NORMAL where it does not affect the limits. */
     static int spaceClassOf(final int tier, final int room) {
         final int limits = 2 * (room - firstRoom(tier));
         return SpaceClass.of(tier, (limits & THIN) != 0 ? 1 : 0, (limits & PRIORITIZED) != 0 ? 1 : 0);
@@ -69,22 +69,22 @@ public final class CandidateView {
         return view < PERFORMANCE_FIRST ? SpaceClass.CAPACITY : SpaceClass.PERFORMANCE;
     }
 
-    /** First room of a tier. */
+    /** Returns the first limit set of a tier. */
     static int firstRoom(final int tier) {
         return tier == SpaceClass.CAPACITY ? 0 : PERFORMANCE_FIRST >> 1;
     }
 
-    /** Rooms of a tier. */
+    /** Returns the number of limit sets of a tier. */
     static int rooms(final int tier) {
         return tier == SpaceClass.CAPACITY ? 4 : 8;
     }
 
-    /** First view of a tier: its bits of a mask stand from there. */
+    /** Returns the first view of a tier, which is also the tier's lowest bit in a mask. */
     static int first(final int tier) {
         return tier == SpaceClass.CAPACITY ? 0 : PERFORMANCE_FIRST;
     }
 
-    /** Bits of all views of a tier. */
+    /** Returns the mask of all views of a tier. */
     static int maskOf(final int tier) {
         return tier == SpaceClass.CAPACITY ? 0x00_00FF : 0xFF_FF00;
     }

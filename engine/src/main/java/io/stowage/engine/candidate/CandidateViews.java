@@ -4,15 +4,16 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * The chunks of each {@link CandidateView}, to be drawn by their weights and compared by what they are filled by, and the room of those that are nearly full.
+ * Holds the chunks of each {@link CandidateView} for weighted random draws and load comparisons, and the free space of
+ * the chunks that are nearly full.
  *
- * <p>Trees are changed only when a chunk enters or leaves a view, or while it is nearly full.
+ * <p>Allocations update the trees only when a chunk enters or leaves a view, or is nearly full.
  */
 public final class CandidateViews {
     private static final int MIB_SHIFT = CandidateBlocks.MIB_SHIFT;
     private static final long MIB = 1L << MIB_SHIFT;
 
-    /** Whatever changes, it is looked at. */
+    /** The slack value that makes every change re-evaluate the chunk's views. */
     private static final int NO_SLACK = -1;
 
     private final TopologyOrder order;
@@ -38,7 +39,7 @@ public final class CandidateViews {
         guide = new GuideTable(memory, chunks);
     }
 
-    /** Empties all views, for the chunks of an order that was just built. */
+    /** Empties all views. Call it after the topology order is rebuilt. */
     void clear() {
         blocks.clear();
         weights.clear(CandidateBlocks.count(order.count()));
@@ -46,7 +47,7 @@ public final class CandidateViews {
         heaviest.clear();
     }
 
-    /** Adds a chunk to views that were cleared; {@link #close} must follow. */
+    /** Adds a chunk during a rebuild, between {@link #clear} and {@link #close}. */
     void collect(final int chunk, final int tier, final int position) {
         final int weight = eligibility.weightOf(chunk, tier);
         final int bits = eligibility.viewsOf(chunk, tier);
@@ -64,7 +65,7 @@ public final class CandidateViews {
         }
     }
 
-    /** All chunks are collected. */
+    /** Builds the trees after all chunks have been collected. */
     void close() {
         for (int view = 0; view < CandidateView.COUNT; view++) {
             weights.sumUp(view, CandidateBlocks.count(order.count()));
@@ -73,20 +74,26 @@ public final class CandidateViews {
         changes++;
     }
 
-    /** Fills each of some chunks, none of which comes twice. False and nothing done where one may leave a view, or for parts of a MiB. */
+    /**
+     * Adds each segment's size to its chunk; the chunks must be distinct. Returns false and changes nothing if a chunk
+     * might leave a view, or the size is not a whole number of MiB.
+     */
     boolean fill(final PlacedSegments segments, final int from, final int to) {
         final boolean isWhole = (segments.bytes() & (MIB - 1)) == 0;
         return isWhole && blocks.fill(segments, from, to, (int) (segments.bytes() >> MIB_SHIFT));
     }
 
-    /** A chunk that is in every view has as much slack as it takes to leave the first. */
+    /**
+     * Stores how much the chunk can take before it leaves a view, or {@link #NO_SLACK} if it is not in all views of the
+     * tier.
+     */
     private void measureSlack(final int chunk, final int tier, final int lane, final int bits) {
         final boolean isInAll = bits == CandidateView.maskOf(tier);
         final long slack = isInAll ? eligibility.mostSlack(chunk, tier) >> MIB_SHIFT : NO_SLACK;
         blocks.slack(lane, CandidateBlocks.atMostInt(slack));
     }
 
-    /** Follows a chunk's state, tiers and capacity; true if it entered or left a view. */
+    /** Updates a chunk after its state, tiers or capacity have changed. Returns whether it entered or left a view. */
     boolean changed(final int chunk, final int tier, final int position) {
         final int weight = eligibility.weightOf(chunk, tier);
         final int lane = blocks.lane(position, tier);
@@ -99,7 +106,10 @@ public final class CandidateViews {
         return update(chunk, tier, position);
     }
 
-    /** Follows what a chunk is filled by, after a change that takes so many MiB of its slack. False where it was near a limit before, or is now. */
+    /**
+     * Updates a chunk's allocated space after a change that consumes {@code taken} MiB of slack. Returns false if the
+     * chunk was or now is near a limit.
+     */
     boolean filled(final int chunk, final int tier, final int position, final long taken) {
         final int lane = blocks.lane(position, tier);
         final int slack = blocks.slack(lane);
@@ -114,7 +124,7 @@ public final class CandidateViews {
         return isFar;
     }
 
-    /** True if the chunk entered or left a view. */
+    /** Re-evaluates the chunk's views and slack. Returns whether it entered or left a view. */
     private boolean update(final int chunk, final int tier, final int position) {
         final int all = CandidateView.maskOf(tier);
         final int lane = blocks.lane(position, tier);
@@ -151,27 +161,17 @@ public final class CandidateViews {
         }
     }
 
-    /** {@return how often any sum has changed: a weight that was read is true while this stays the same} */
+    /** {@return a modification count; weights read earlier stay valid while it is unchanged} */
     public long changes() {
         return changes;
     }
 
-    /**
-     * Whether the chunk at a position is in a view.
-     *
-     * @param view of {@link CandidateView}.
-     * @return true if it can be drawn.
-     */
+    /** Returns whether the chunk at a position is in a {@link CandidateView}, and so can be drawn. */
     public boolean contains(final int view, final int position) {
         return ((blocks.mask(position, CandidateView.tier(view)) >>> view) & 1) != 0;
     }
 
-    /**
-     * Weight of a view before a position.
-     *
-     * @param view     of {@link CandidateView}.
-     * @param position in the order, or behind its end.
-     */
+    /** Returns the total weight of a view's chunks before a position, which may be the end of the topology order. */
     public long weightBefore(final int view, final int position) {
         long sum = weights.before(view, CandidateBlocks.of(position));
         final int block = CandidateBlocks.start(position);
@@ -185,48 +185,43 @@ public final class CandidateViews {
     }
 
     /**
-     * Whether a position that was tried is taken: as often as its weight is of the largest.
+     * Performs one rejection-sampling test: accepts a position with probability weight / {@code largest}.
      *
-     * @param view   of {@link CandidateView}.
-     * @param random 32 bits.
-     * @return 1 if it is, else 0, as always where the chunk is not in the view.
+     * @param random 32 random bits.
+     * @return 1 if accepted; 0 if rejected or not in the view.
      */
     public int hit(final int view, final int position, final long random, final int largest) {
         return blocks.hit(view, CandidateView.tier(view), position, random, largest);
     }
 
     /**
-     * The largest weight of the chunks of a pool that take segments, whether or not they are in a view.
-     *
-     * @param view of {@link CandidateView}.
-     * @return MiB; 0 where none does.
+     * Returns the largest weight in MiB among the pool's eligible chunks, or 0 if there are none. The view only selects
+     * the tier; the chunks need not be in it.
      */
     public int maxWeight(final int view, final int pool) {
         return heaviest.largest(pool, CandidateView.tier(view));
     }
 
     /**
-     * Whether any chunk of an interval takes segments, whatever its space.
-     *
-     * @param view of {@link CandidateView}, for its tier.
-     * @return true if one does.
+     * Returns whether any chunk in a position range is eligible and offers the view's tier, regardless of free space.
      */
     public boolean takesSegments(final int view, final int from, final int to) {
         return heaviest.anyIn(CandidateView.tier(view), from, to);
     }
 
     /**
-     * The position in which a weight falls.
+     * Returns the position of the chunk that contains a cumulative weight.
      *
-     * @param view   of {@link CandidateView}.
-     * @param weight from 0 to the whole weight of the view, exclusive.
-     * @return position of a chunk in the view.
+     * @param weight from 0 to the view's total weight, exclusive.
      */
     public int find(final int view, final long weight) {
         return view == guidedView && changes == guidedAt ? guide.find(weight) : search(view, weight);
     }
 
-    /** A guide costs a look at all chunks. So one is made after as many searches without it, and costs little even if it is outdated at once. */
+    /**
+     * Finds a cumulative weight in the tree. Building a guide table scans all chunks, so one is built only after as
+     * many searches as there are chunks. That amortizes its cost even if it is outdated at once.
+     */
     private int search(final int view, final long weight) {
         final int tier = CandidateView.tier(view);
         if (++searches >= order.count()) {
@@ -243,22 +238,28 @@ public final class CandidateViews {
         return blocks.find(view, tier, block, weights.remainder());
     }
 
-    /** {@return by {@link CandidateView#room}, the bytes that a chunk can take which has not room for a whole extent; of any other zero} */
+    /**
+     * {@return the free bytes of chunks without space for a whole extent, by {@link CandidateView#room}; 0 for all
+     * other chunks}
+     */
     public MaxTree rooms() {
         return rooms;
     }
 
-    /** Bytes as shares and products count them. */
+    /** Converts bytes to MiB, rounding up. */
     public static long mib(final long bytes) {
         return (bytes + MIB - 1) >> MIB_SHIFT;
     }
 
-    /** Share of a chunk's capacity that is allocated after another segment: ratio; what is allocated and the capacity count in MiB. */
+    /** Returns the chunk's allocated space plus {@code more} MiB, divided by its weight. */
     public double filledShare(final int position, final int tier, final long more) {
         return blocks.filledShare(blocks.lane(position, tier), more);
     }
 
-    /** Whether a chunk is filled by a smaller share of its capacity than another, were each given a segment: 1 if it is, else 0. */
+    /**
+     * Returns 1 if the chunk at {@code position} has a smaller {@link #filledShare} than the one at {@code other}, or
+     * else 0.
+     */
     public int lessFilled(final int position, final int other, final int tier, final long more) {
         return blocks.lessFilled(blocks.lane(position, tier), blocks.lane(other, tier), more);
     }
@@ -267,7 +268,7 @@ public final class CandidateViews {
         return weights.total(view);
     }
 
-    /** Recomputes every mask, sum, weight and maximum from the tables. */
+    /** Checks every mask, sum, weight and maximum against the tables. */
     void verify(final ChunkTable chunks) {
         new CandidateCheck(chunks, order, blocks, heaviest, eligibility, this).verify();
     }

@@ -6,7 +6,9 @@ import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 
-/** Whether a chunk may take a segment, of which size, and what it is weighed and compared by, as the tables tell it. */
+/**
+ * Computes from the tables whether a chunk can take a segment, its free space, and its weight and load for placement.
+ */
 final class ChunkEligibility {
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
@@ -21,17 +23,17 @@ final class ChunkEligibility {
         limits = tables.limits;
     }
 
-    /** Room that is ample: for a whole extent. */
+    /** Sets the extent size, which is the free space that a chunk needs to be in a view. */
     void extentBytes(final long bytes) {
         extentBytes = bytes;
     }
 
-    /** Whether a chunk takes new segments at all. */
+    /** Returns whether the chunk's state allows new segments. */
     boolean isEligible(final int chunk) {
         return ChunkFilter.byState(chunks, chunk) == ChunkFilter.NONE;
     }
 
-    /** Bits of the views of a tier that a chunk belongs in. */
+    /** Returns the mask of the tier's views that the chunk belongs in. */
     int viewsOf(final int chunk, final int tier) {
         if (!takesSegments(chunk, tier)) {
             return 0;
@@ -55,7 +57,7 @@ final class ChunkEligibility {
         return isEligible(chunk) && chunks.offers(chunk, tier);
     }
 
-    /** The largest segment that a chunk takes within a view; zero: none. */
+    /** Returns the size of the largest segment that the chunk can take under a view's limits, or 0 if none. */
     long roomIn(final int view, final int chunk) {
         final int tier = CandidateView.tier(view);
         if (!takesSegments(chunk, tier)) {
@@ -68,7 +70,7 @@ final class ChunkEligibility {
         return Math.max(0, Math.min(room, most));
     }
 
-    /** Its capacity, or as much of it as its health score says, MiB. */
+    /** Returns the chunk's capacity scaled by its health score, in MiB and at least 1. */
     int weightOf(final int chunk, final int tier) {
         final long bytes = disks.weighed(chunk, space.capacity(chunk, tier));
         return CandidateBlocks.atMostInt(Math.max(1, bytes >> CandidateBlocks.MIB_SHIFT));
@@ -78,7 +80,7 @@ final class ChunkEligibility {
         return CandidateBlocks.atMostInt(space.allocated(chunk, tier) >> CandidateBlocks.MIB_SHIFT);
     }
 
-    /** The most that the slack of a chunk in every view may be, bytes. */
+    /** Returns the bytes that a chunk in all views can take before it leaves one. */
     long mostSlack(final int chunk, final int tier) {
         return limits.slack(chunk, tier) - extentBytes;
     }

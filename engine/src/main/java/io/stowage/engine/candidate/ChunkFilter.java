@@ -5,33 +5,35 @@ import io.stowage.codecs.Health;
 import io.stowage.engine.state.ChunkTable;
 
 /**
- * The filters that a chunk passes, in this order, before it gets a segment. Decisions, the funnel of a refusal and explanations all go by them.
+ * The filters that a chunk must pass, in order, to receive a segment. Placement, explanations and the funnel of a
+ * refusal (the count of chunks left after each filter) all use them.
  *
- * <p>Another filter of a chunk's state is a constant before {@link #TIER} and a condition in {@link #byState}. Whoever changes that state calls
- * {@link CandidateIndex#chunkChanged}. A funnel that has no figure for it shows its effect in the next one.
+ * <p>To add a filter on chunk state, add a constant before {@link #TIER} and a condition in {@link #byState}, and call
+ * {@link CandidateIndex#chunkChanged} wherever that state changes. If the funnel has no field for it, its effect shows
+ * in the next field.
  */
 public enum ChunkFilter {
-    /** It is in the pool of the request. */
+    /** The chunk is in the requested pool. */
     POOL,
-    /** It is IN_USE. */
+    /** The chunk's administrative state is IN_USE. */
     IN_USE,
-    /** It is HEALTHY. */
+    /** The chunk's health is HEALTHY. */
     HEALTHY,
-    /** It is not isolated. */
+    /** The chunk is not isolated. */
     NOT_ISOLATED,
-    /** It offers the tier. */
+    /** The chunk offers the requested tier. */
     TIER,
-    /** It has room for the segment, by {@code SpaceLimits}. */
+    /** The segment fits within the chunk's {@code SpaceLimits}. */
     SPACE,
-    /** It is not excluded, and far enough from the extent's other segments, by {@code Placement}. */
+    /** The chunk is not excluded, and meets the spread rules of {@code Placement}. */
     SPREAD,
-    /** No filter stops it. */
+    /** The chunk passes all filters. */
     NONE;
 
-    /** Length of an array with an element for each constant. */
+    /** The number of constants. */
     public static final int COUNT = values().length;
 
-    /** The first filter that stops a chunk whatever is asked for, or {@link #NONE}. */
+    /** Returns the first state filter that rejects the chunk, regardless of the request, or {@link #NONE}. */
     static ChunkFilter byState(final ChunkTable chunks, final int chunk) {
         if (chunks.adminState(chunk) != AdminState.IN_USE.value()) {
             return IN_USE;
@@ -42,7 +44,10 @@ public enum ChunkFilter {
         return chunks.isolation(chunk) != 0 ? NOT_ISOLATED : NONE;
     }
 
-    /** The first filter before {@link #SPACE} that stops a chunk, or {@link #NONE}. No grant changes that. */
+    /**
+     * Returns the first filter before {@link #SPACE} that rejects the chunk, or {@link #NONE}. Grants do not affect the
+     * result.
+     */
     public static ChunkFilter beforeSpace(final ChunkTable chunks, final int chunk, final int pool, final int tier) {
         if (chunks.pool(chunk) != pool) {
             return POOL;
@@ -51,12 +56,12 @@ public enum ChunkFilter {
         return state == NONE && !chunks.offers(chunk, tier) ? TIER : state;
     }
 
-    /** Whether this filter is one of {@link #byState}. */
+    /** Returns whether {@link #byState} applies this filter. */
     public boolean isOfState() {
         return compareTo(POOL) > 0 && compareTo(TIER) < 0;
     }
 
-    /** Counts a chunk that this filter stops for each filter that it has passed, by their ordinals. */
+    /** Counts a chunk rejected by this filter: increments {@code left} at the ordinal of each earlier filter. */
     public void countPassed(final int[] left) {
         for (int passed = 0; passed < ordinal(); passed++) {
             left[passed]++;

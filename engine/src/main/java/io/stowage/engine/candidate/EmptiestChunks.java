@@ -10,11 +10,13 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.Invariant;
 
 /**
- * How empty each chunk is, in the order of the topology, to look up where a move goes. Each tier has four planes: all sound chunks that take segments or those below their
- * target, with a slot for a move or whatever their slots.
+ * Indexes each chunk's free share in topology order, to find the destination of a move. Each tier has four planes: all
+ * eligible chunks with healthy disks or only those below their target, each with or without the need for a free move
+ * slot.
  *
- * <p>New data must not pay for it. So it is made when a move asks, and follows only what makes a chunk emptier: a value may be too high, never too low. Who finds the largest
- * {@link #corrects} it and looks again until it stands. That gives the same chunk however old the other values are, as a replay needs it.
+ * <p>To keep allocations fast, the index is built when a move needs it, and is not updated when a chunk fills up. A
+ * value may therefore be too high, but never too low. Callers pass the maximum to {@link #corrects} and search again
+ * until it is accurate. The result is then independent of how stale the other values are, which replay requires.
  */
 public final class EmptiestChunks {
     private static final int PLANES = 4;
@@ -48,7 +50,7 @@ public final class EmptiestChunks {
         return tier * PLANES + (gains ? GAINS : 0) + (hasSlot ? HAS_SLOT : 0);
     }
 
-    /** The values by position; the index must be prepared. */
+    /** Returns the tree of values by position, building it if necessary. The candidate index must be prepared. */
     public MaxTree open() {
         if (!isOpen) {
             isOpen = true;
@@ -79,12 +81,12 @@ public final class EmptiestChunks {
         }
     }
 
-    /** The order, the targets or the weights have changed. */
+    /** Discards the values. Call it when the topology order, the targets or the sparseness figures change. */
     public void close() {
         isOpen = false;
     }
 
-    /** A chunk may have become emptier, or has another state or other slots. */
+    /** Updates a chunk that may have become emptier, or whose state or slots have changed. */
     public void follow(final int chunk) {
         if (isOpen) {
             for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
@@ -93,7 +95,7 @@ public final class EmptiestChunks {
         }
     }
 
-    /** Brings a value up to date: true if it was too high. */
+    /** Recomputes a position's value, and returns true if it was too high. */
     public boolean corrects(final int plane, final int position) {
         final long before = tree.value(plane, position);
         update(order.chunk(position), plane / PLANES);

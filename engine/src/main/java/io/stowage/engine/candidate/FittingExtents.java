@@ -1,20 +1,21 @@
 package io.stowage.engine.candidate;
 
 /**
- * How many extents fit whose segments stand apart from each other: the largest n for which
+ * Computes how many extents fit if each segment of an extent needs a different host. This is the largest n for which
  *
  * <pre>
- *  sum of min(room of each, n)  &gt;=  width * n
+ *  sum over hosts of min(free segments, n)  &gt;=  width * n
  * </pre>
  */
 public final class FittingExtents {
     private FittingExtents() {}
 
     /**
-     * Counts them from above: n is at most what is left for the places below it allows.
+     * Returns the number of extents that fit on the first {@code count} hosts, by lowering an upper bound until it is
+     * feasible.
      *
-     * @param rooms for how many segments each place has room.
-     * @param width segments of an extent, at least 1.
+     * @param rooms the number of segments that each host can take.
+     * @param width the segments per extent, at least 1.
      */
     public static long count(final long[] rooms, final int count, final int width) {
         long most = Long.MAX_VALUE;

@@ -3,34 +3,39 @@ package io.stowage.engine.candidate;
 import io.stowage.engine.state.Tables;
 
 /**
- * The limit of new data by the rules of levels 1 and 2, for logs that were decided by them. It goes by what each chunk holds, so it hears of every change; from level 3 on
- * it does nothing.
+ * The limit on new data at feature levels 1 and 2, kept so that their logs replay identically. It depends on each
+ * chunk's usage, so it must be notified of every change. From level 3 on it does nothing.
  */
 public interface FormerLimit extends NewDataLimit {
-    /** Makes one: the former rules stand in a package that uses this one. */
+    /** Creates the implementation. A factory avoids a cycle, because the implementing package depends on this one. */
     @FunctionalInterface
     interface Factory {
         FormerLimit create(Tables tables, TopologyOrder order, PoolFill fill);
     }
 
-    /** Starts anew: chunks are added one by one. */
+    /** Resets all totals, before each chunk is added again with {@link #changed}. */
     void clear();
 
-    /** A chunk's space, limits or state changed. */
+    /** Updates the totals after a chunk's space, limits or state have changed. */
     void changed(int chunk, int tier, int position, boolean takesSegments, long delta);
 
-    /** Chunks that take segments hold more or less, and are far from any limit, before and after. */
+    /**
+     * Adds {@code delta} allocated bytes on eligible chunks that are far from all limits before and after the change.
+     */
     void filled(int pool, int tier, long delta);
 
-    /** Extents are to be placed: what they need counts before the first one is. */
+    /** Registers the width of the extents about to be placed, so that it already applies to the first of them. */
     void begin(int pool, int tier, int width);
 
-    /** None of them was placed. */
+    /** Undoes {@link #begin} if no extent was placed. */
     void takeBack();
 
-    /** What new data may take at level 2 if it spreads over all chunks, bytes: an estimate, and more than is {@link #left} on any of them. */
+    /**
+     * Estimates the bytes of new data that fit at feature level 2 if spread over all chunks. This can exceed
+     * {@link #left}, which holds for any choice of chunks.
+     */
     long fillable(int pool, int tier);
 
-    /** Recomputes the sums of every pool from its chunks. */
+    /** Checks each pool's totals against its chunks. */
     void verify();
 }

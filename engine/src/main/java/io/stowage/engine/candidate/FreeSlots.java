@@ -7,8 +7,8 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.Invariant;
 
 /**
- * How many more repositions each chunk may run, in the order of the topology: where nearly all slots are taken, draws miss, and the chunk with the most
- * free ones is looked up instead. Chunks that take no segments have none here.
+ * Indexes the free reposition slots of each chunk in topology order. When nearly all slots are taken, random draws
+ * miss, and placement looks up the chunk with the most free slots instead. Ineligible chunks have 0 in the index.
  */
 public final class FreeSlots {
     private static final int PLANE = 0;
@@ -26,20 +26,22 @@ public final class FreeSlots {
     }
 
     /**
-     * Slots of a chunk that no reposition holds, whether or not it takes segments.
-     *
-     * @return how many; 0 where more are held than the limit allows now.
+     * Returns the chunk's free slots, whether or not it is eligible. Returns 0 if more are in use than the current
+     * limit allows.
      */
     public int of(final int chunk) {
         return Math.max(0, (int) config.value(Setting.REPOSITION_LIMIT_PER_CHUNK) - chunks.slots(chunk));
     }
 
-    /** The same for moves. Rebuilds count against their share too, so that moves keep away from where much is rebuilt. */
+    /**
+     * Returns the chunk's free slots for moves. Rebuilds also count against the move limit, so moves avoid chunks that
+     * are busy rebuilding.
+     */
     public int forMoves(final int chunk) {
         return Math.max(0, moveShare(config) - chunks.slots(chunk));
     }
 
-    /** Slots of each chunk that moves may hold. */
+    /** Returns the maximum number of slots that moves may hold on one chunk. */
     public static int moveShare(final ConfigTable config) {
         return (int)
                 Math.min(config.value(Setting.MOVE_SLOTS_PER_CHUNK), config.value(Setting.REPOSITION_LIMIT_PER_CHUNK));

@@ -4,19 +4,19 @@ import io.stowage.engine.table.TableBuffer;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Finds the position in which a weight falls with two reads, as long as no weight changes: indexed search (Chen and Asau, "On generating random variates from
- * an empirical distribution", 1974).
+ * Maps a cumulative weight to a position in about two reads, as long as no weight changes. It uses indexed search (Chen
+ * and Asau, "On generating random variates from an empirical distribution", 1974).
  *
  * <pre>
- *  members   for each position that has a weight, 8 bytes: the weight up to its end, above 17 bits of the position
- *  guides    for each of equal slices of the whole weight, 4 bytes: offset of the member in which it begins
+ *  members   8 bytes per position with a weight: its inclusive cumulative weight, above 17 bits of position
+ *  guides    4 bytes per equal slice of the total weight: offset of the member in which the slice begins
  * </pre>
  */
 final class GuideTable {
     private static final int POSITION_BITS = 17;
     private static final int POSITION_MASK = (1 << POSITION_BITS) - 1;
 
-    /** Slices a member at most, and half as many at least: few of them then touch more than two members. */
+    /** Maximum slices per member; there are at least half as many. Few slices then span more than two members. */
     private static final int SLICES = 4;
 
     private final TableBuffer members;
@@ -30,20 +30,20 @@ final class GuideTable {
         guides = memory.allocate((long) positions * SLICES * Integer.BYTES);
     }
 
-    /** Starts anew: positions are added in their order, and {@link #close} follows. */
+    /** Empties the table. Add the positions in order afterwards, then call {@link #close}. */
     void clear() {
         count = 0;
         total = 0;
     }
 
-    /** Without a branch, for which positions have a weight is chance: one without is overwritten by the next. */
+    /** Appends a position. One with zero weight is overwritten by the next, which avoids an unpredictable branch. */
     void add(final int position, final int weight) {
         total += weight;
         members.putLong(count * Long.BYTES, total << POSITION_BITS | position);
         count += -weight >>> (Integer.SIZE - 1);
     }
 
-    /** All positions are added, and one at least has a weight. */
+    /** Builds the guides after all positions have been added. At least one must have a weight. */
     void close() {
         sliceShift = Long.SIZE - Long.numberOfLeadingZeros((total - 1) / ((long) count * SLICES));
         int member = 0;
@@ -53,13 +53,16 @@ final class GuideTable {
         }
     }
 
-    /** The position in which a weight falls, from 0 to that of all, exclusive. */
+    /** Returns the position that contains a cumulative weight, from 0 to the total, exclusive. */
     int find(final long weight) {
         final int first = guides.getInt((int) (weight >>> sliceShift) * Integer.BYTES);
         return (int) members.getLong(memberOf(weight, first)) & POSITION_MASK;
     }
 
-    /** The first step takes no branch: whether it is needed is chance. */
+    /**
+     * Returns the offset of the member that contains the weight, scanning from {@code first}. The first step is
+     * branch-free because it is unpredictable.
+     */
     private int memberOf(final long weight, final int first) {
         int member = first + (Long.BYTES & ~(int) ((weight - end(first)) >> (Long.SIZE - 1)));
         while (weight >= end(member)) {

@@ -16,16 +16,18 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 /**
- * What a pool could still lose and still take, counted from its chunks for whoever asks: for people, so it may cost a look at each chunk.
+ * Estimates which losses a pool could rebuild and how much new data it can still take. It serves operator queries, so
+ * it can afford to scan all chunks.
  *
- * <p>After a loss, each node that is left can hold one segment of each extent at most, and no more than its size: what that adds up to can be rebuilt. That is about right: nobody
- * here knows which extents stand where. What lost chunks held already has to be rebuilt in any case, and takes room before anything else is lost.
+ * <p>After a loss, each remaining node can hold at most one segment of each extent, up to its capacity; the sum over
+ * the nodes is what fits. This is approximate, because the engine does not know where individual extents are. Data on
+ * chunks that are already lost must be rebuilt anyway, and uses the free space first.
  */
 public final class HeadroomMeasure {
-    /** How many kinds of domains can be lost: chunks, and the levels of {@link TopologyOrder}. */
+    /** The number of failure domain levels: chunks, plus the levels of {@link TopologyOrder}. */
     public static final int LEVELS = TopologyOrder.ZONE + 2;
 
-    /** What is assumed of a pool that has no extent yet. */
+    /** The width assumed for a pool that has no extents yet. */
     private static final int USUAL_WIDTH = 3;
 
     private final ClusterTable cluster;
@@ -61,7 +63,7 @@ public final class HeadroomMeasure {
     private long fillableBytes;
     private long missingBytes;
 
-    /** The domain whose loss would be the worst. */
+    /** The failure domain whose loss would leave the most data impossible to rebuild. */
     private static final class WorstDomain {
         private RebuildHeadroom.Level level = RebuildHeadroom.Level.CHUNK;
         private int start = RowTable.NONE;
@@ -75,7 +77,10 @@ public final class HeadroomMeasure {
             heldBytes = rebuiltBytes = missingBytes = 0;
         }
 
-        /** A domain that holds so much, and what would not fit without it. */
+        /**
+         * Records a domain if it is the worst so far. It holds {@code held} bytes, and {@code beyond} bytes would not
+         * fit without it.
+         */
         void consider(final int position, final long held, final long beyond) {
             final long rebuilt = held - Math.clamp(beyond, 0, held);
             final long lost = held - rebuilt;
@@ -114,7 +119,10 @@ public final class HeadroomMeasure {
         measure(pool, tier, chunk -> false);
     }
 
-    /** The same as if some chunks, by their rows, had handed over all they hold and were gone. What new data may take is not exact then. */
+    /**
+     * Measures a pool's tier as if the chunk rows selected by {@code takenAway} had been drained and removed. The space
+     * for new data is then approximate.
+     */
     public void measure(final int pool, final int tier, final IntPredicate takenAway) {
         isTakenAway = takenAway;
         index.prepare();
@@ -140,7 +148,10 @@ public final class HeadroomMeasure {
         room.findStranded(Math.max(2, widest));
     }
 
-    /** What a chunk has left over holds no extent, whatever such pieces add up to. Where that ends new data first, nothing is kept for a rebuild's sake. */
+    /**
+     * Excludes each chunk's remainder that is too small for an extent from the space for new data. If that is the
+     * tighter limit, no space counts as kept for rebuilds.
+     */
     private void leaveOutPieces(final int pool, final int tier, final int width) {
         final long whole =
                 wholeRoom.find(pool, tier, RebuildHeadroom.Level.NONE, RebuildHeadroom.nodesApart(config), width);
@@ -150,11 +161,11 @@ public final class HeadroomMeasure {
         }
     }
 
-    /** Width of the widest extents in use that can be placed now; 0: none can. */
+    /** Returns the largest width in use that can be placed now, or 0 if there is none. */
     private int placeableWidth(final int pool, final int tier) {
         final int places = takers[RebuildHeadroom.nodesApart(config) ? TopologyOrder.NODE + 1 : 0];
         if (isFormer) {
-            // Whatever was placed on fewer nodes was narrower.
+            // With fewer hosts than the recorded width, only narrower extents can be placed.
             return widest <= places ? Math.max(1, widest) : 1;
         }
         if (widest == 0) {
@@ -180,8 +191,8 @@ public final class HeadroomMeasure {
     }
 
     /**
-     * Of the room for new data, what extents can use: where one node has more than the others can match, the rest has no partners. Where that leaves less than an extent, it is
-     * nothing.
+     * Returns the free bytes that new extents of this width can use. Space on one node that the others cannot match is
+     * stranded; if that leaves less than one extent, returns 0.
      */
     private long pairedBytes(final int pool, final int tier, final int width) {
         final long bytes =
@@ -198,7 +209,10 @@ public final class HeadroomMeasure {
         return bytes - bytes % config.value(Setting.EXTENT_BYTES);
     }
 
-    /** What a chunk may hold of data that is rebuilt: one that takes nothing new keeps what it has, and a lost one has nothing. */
+    /**
+     * Returns the bytes that a chunk can hold after a rebuild: only its current data if it is ineligible, and 0 if it
+     * is disconnected, lost or assumed removed.
+     */
     private long sizeAt(final int position, final int tier) {
         final int chunk = order.chunk(position);
         if (takes(chunk, tier)) {
@@ -207,7 +221,7 @@ public final class HeadroomMeasure {
         return isGone(chunk) ? 0 : headroom.heldOn(chunk, tier);
     }
 
-    /** Collects the sizes of the domains of a level, and counts what may go. */
+    /** Collects the sizes of a level's domains, and counts how many are eligible and how many can be lost. */
     private void measureLevel(final int pool, final int tier, final int at) {
         int domains = 0;
         int end = 0;
@@ -236,7 +250,7 @@ public final class HeadroomMeasure {
         return chunks.health(chunk) >= Health.DISCONNECTED.value() || isTakenAway.test(chunk);
     }
 
-    /** The most that may go, the largest first: found by halving. */
+    /** Returns how many of the largest domains can be lost and rebuilt, using binary search. */
     private int countLosable(final int pool, final int tier, final int at, final int domains) {
         System.arraycopy(sizes, 0, sorted, 0, domains);
         Arrays.sort(sorted, 0, domains);
@@ -254,7 +268,7 @@ public final class HeadroomMeasure {
         return least;
     }
 
-    /** Whether all would fit if so many of the largest domains went, at least one. */
+    /** Returns whether all data would fit without the {@code count} largest domains. The count must be at least 1. */
     private boolean canLose(final int pool, final int tier, final int at, final int domains, final int count) {
         final long smallest = sorted[domains - count];
         int equal = 0;
@@ -291,13 +305,13 @@ public final class HeadroomMeasure {
         return fitting >= heldBytes && places >= Math.max(1, widest);
     }
 
-    /** One segment of each extent: no node holds more. */
+    /** Returns the total size of one segment of every extent, which is the most that one host can hold. */
     private long segmentsOfAll() {
         final int width = Math.max(1, widest);
         return (heldBytes + width - 1) / width;
     }
 
-    /** Of the domains that hold anything, the one after whose loss the most could not be rebuilt. Each is looked at once. */
+    /** Finds, in one pass, the non-empty domain whose loss would leave the most data impossible to rebuild. */
     private void findWorst(final int pool, final int tier) {
         worst.clear(RebuildHeadroom.Level.of(config.value(Setting.REBUILD_HEADROOM)));
         final boolean nodesApart = RebuildHeadroom.nodesApart(config);
@@ -308,13 +322,14 @@ public final class HeadroomMeasure {
             end = endOf(start, worst.level.ordinal() - 1);
             final long held = held(start, end, tier);
             final long beyond = heldBytes - fitting + fittingOn(start, end, tier, nodesApart);
-            // Thin segments of one extent measure differently, which sums would take for space to rebuild in.
+            // Thin segments of one extent can differ in measured size, which the totals would mistake for space to
+            // rebuild in.
             final boolean hasNoPlace = isOnEveryPlace && (!nodesApart || coversItsNodes(start, end, tier));
             worst.consider(start, held, hasNoPlace ? Math.max(held, beyond) : beyond);
         }
     }
 
-    /** Nodes, or else chunks, that hold or take segments. */
+    /** Returns the number of hosts (nodes or chunks) that hold or can take segments. */
     private int places(final int pool, final int tier, final boolean nodesApart) {
         int places = 0;
         int end;
@@ -341,7 +356,7 @@ public final class HeadroomMeasure {
         return fitting;
     }
 
-    /** What no longer fits if a domain is lost. */
+    /** Returns how many fewer bytes fit in the pool if the chunks of a position range are lost. */
     private long fittingOn(final int from, final int to, final int tier, final boolean nodesApart) {
         long fitting = 0;
         int end;
@@ -362,7 +377,7 @@ public final class HeadroomMeasure {
         return size;
     }
 
-    /** What is lost already does not count. */
+    /** Returns the bytes held in a position range, excluding chunks that are disconnected, lost or assumed removed. */
     private long held(final int from, final int to, final int tier) {
         long held = 0;
         for (int position = from; position < to; position++) {
@@ -380,99 +395,99 @@ public final class HeadroomMeasure {
         return index.isEligible(chunk) && chunks.offers(chunk, tier) && !isTakenAway.test(chunk);
     }
 
-    /** {@return the domain that may be lost: as configured, and a chunk where that is nothing} */
+    /** {@return the configured kind of domain whose loss is measured, or CHUNK if the setting is NONE} */
     public RebuildHeadroom.Level level() {
         return worst.level;
     }
 
-    /** {@return position where the domain begins whose loss would be the worst, or {@link RowTable#NONE} where none holds anything} */
+    /**
+     * {@return the first position of the domain whose loss would be worst, or {@link RowTable#NONE} if all are empty}
+     */
     public int worst() {
         return worst.start;
     }
 
-    /** {@return what that domain holds, bytes} */
+    /** {@return the bytes held by the {@link #worst} domain} */
     public long worstHeldBytes() {
         return worst.heldBytes;
     }
 
-    /** {@return what of it could be rebuilt, about, bytes} */
+    /** {@return the estimated bytes of the {@link #worst} domain that could be rebuilt} */
     public long worstRebuiltBytes() {
         return worst.rebuiltBytes;
     }
 
-    /** {@return room on other nodes that would have all of it rebuilt, about, bytes} */
+    /** {@return the estimated additional space needed on other nodes to rebuild all of the {@link #worst} domain} */
     public long worstMissingBytes() {
         return worst.missingBytes;
     }
 
-    /** {@return room that is missing for what the chunks held that are gone, about, bytes} */
+    /** {@return the estimated additional space needed to rebuild the chunks that are already gone} */
     public long missingBytes() {
         return missingBytes;
     }
 
-    /** {@return segments of the widest extent; 0: none is known} */
+    /** {@return the largest extent width, or 0 if none is known} */
     public int widest() {
         return widest;
     }
 
-    /** Chunk at a position: row. */
+    /** Returns the row of the chunk at a topology position. */
     public int chunkAt(final int position) {
         return order.chunk(position);
     }
 
-    /** {@return room for new data that it leaves for a rebuild, bytes} */
+    /** {@return the otherwise usable free bytes that new data must leave for rebuilds} */
     public long keptBytes() {
         return keptBytes;
     }
 
     /**
-     * What new data may still take, by the headroom, by the limit of each chunk, and by what extents of the width in use find partners for.
-     *
-     * @return bytes, not negative.
+     * Returns the bytes that new data can still use, given the rebuild headroom, each chunk's limit, and space stranded
+     * at the width in use. Never negative.
      */
     public long newBytes() {
         return newBytes;
     }
 
-    /** Replicated extents of the configured size that still fit, within the headroom. */
+    /** Returns how many more replicated extents of the configured size fit without using the rebuild headroom. */
     public long extents(final int pool, final int tier, final int replicas) {
         final long left = Math.max(0, left(pool, tier, replicas));
         return Math.min(room.extents(replicas), left / (replicas * config.value(Setting.EXTENT_BYTES)));
     }
 
-    /** {@return what of the room of the tier that was measured last the widest extents cannot use} */
+    /** {@return the usable and stranded free space of the last measured tier} */
     public UsableRoom room() {
         return room;
     }
 
-    /** {@return bytes that the chunks could still take of protecting data} */
+    /** {@return the free bytes available to rebuilds and temporary replicas} */
     public long roomBytes() {
         return roomBytes;
     }
 
-    /** {@return valid capacity, bytes} */
+    /** {@return the total valid capacity of the last measured tier} */
     public long capacityBytes() {
         return capacityBytes;
     }
 
-    /** {@return bytes allocated} */
     public long allocatedBytes() {
         return allocatedBytes;
     }
 
     /**
-     * Domains of a level that take segments.
+     * Returns the number of domains of a level that have an eligible chunk.
      *
-     * @param at 0: chunks, else one more than the level of {@link TopologyOrder}.
+     * @param at 0 for chunks, or a {@link TopologyOrder} level plus one.
      */
     public int takers(final int at) {
         return takers[at];
     }
 
     /**
-     * How many domains of a level may be lost, the largest ones, one after the other.
+     * Returns how many of a level's largest domains can be lost one after another and still be rebuilt.
      *
-     * @param at 0: chunks, else one more than the level of {@link TopologyOrder}.
+     * @param at 0 for chunks, or a {@link TopologyOrder} level plus one.
      */
     public int losable(final int at) {
         return losable[at];

@@ -3,7 +3,7 @@ package io.stowage.engine.candidate;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.table.TableMemory;
 
-/** The largest weight among the chunks of each pool that take segments: what a try of a draw is measured by. */
+/** Tracks the largest weight among each pool's eligible chunks, which is the upper bound for rejection sampling. */
 final class HeaviestChunks {
     private final TopologyOrder order;
     private final MaxTree weights;
@@ -19,12 +19,12 @@ final class HeaviestChunks {
         weights.clear();
     }
 
-    /** Notes a weight while all are collected, zero for a chunk that takes no segments; {@link #raise} follows. */
+    /** Stores a weight during a rebuild, or 0 for an ineligible chunk. Call {@link #raise} after the last one. */
     void collect(final int tier, final int position, final int weight) {
         weights.collect(tier, position, weight);
     }
 
-    /** Finds the largest of all that were collected. */
+    /** Computes each pool's maximum from the collected weights. */
     void raise() {
         for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
             weights.raise(tier, order.count());
@@ -34,7 +34,7 @@ final class HeaviestChunks {
         }
     }
 
-    /** The weight of a chunk of a pool is another one; zero if it takes no segments any more. */
+    /** Updates a chunk's weight and its pool's maximum. Pass 0 for a chunk that is no longer eligible. */
     void change(final int pool, final int tier, final int position, final int weight) {
         if (weights.value(tier, position) != weight) {
             weights.set(tier, position, weight);
@@ -42,7 +42,7 @@ final class HeaviestChunks {
         }
     }
 
-    /** The largest weight of a pool, MiB; zero where no chunk takes segments. */
+    /** Returns the pool's largest weight in MiB, or 0 if no chunk is eligible. */
     int largest(final int pool, final int tier) {
         return largest[pool * SpaceClass.TIERS + tier];
     }
@@ -51,12 +51,12 @@ final class HeaviestChunks {
         return (int) weights.value(tier, position);
     }
 
-    /** Whether any chunk of an interval takes segments. */
+    /** Returns whether any chunk in a position range is eligible for the tier. */
     boolean anyIn(final int tier, final int from, final int to) {
         return weights.max(tier, from, to) > 0;
     }
 
-    /** The same as {@link #largest}, looked up anew. */
+    /** Computes {@link #largest} from the tree, bypassing the cached value. */
     int search(final int pool, final int tier) {
         return (int) weights.max(tier, order.poolStart(pool), order.poolEnd(pool));
     }

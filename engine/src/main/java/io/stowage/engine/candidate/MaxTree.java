@@ -5,14 +5,14 @@ import io.stowage.engine.table.TableBuffer;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Values by position, for several planes alike, and the largest of any interval of them.
+ * A 16-ary tree for range-maximum queries over values indexed by position. It has several independent <i>planes</i> of
+ * equal shape.
  *
  * <pre>
  *  a plane: level 0 has the values, 64 bits each; an entry of level n is the largest of 16 entries of level n - 1
  * </pre>
  *
- * A change stops where nothing becomes larger and what becomes smaller was not the largest. Positions without a value have
- * zero, and values are never negative.
+ * An update propagates upwards only while it changes a maximum. Values are never negative, and default to zero.
  */
 public final class MaxTree {
     private static final int SHIFT = 4;
@@ -27,7 +27,6 @@ public final class MaxTree {
     private int bestLevel;
     private int bestEntry;
 
-    /** Takes the memory. */
     public MaxTree(final TableMemory memory, final int planes, final int positions) {
         int length = 0;
         int level = 0;
@@ -46,21 +45,16 @@ public final class MaxTree {
         buffer = memory.allocate((long) length * planes);
     }
 
-    /** All values are zero. */
+    /** Sets all values to zero. */
     public void clear() {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
     }
 
-    /** {@return a value} */
     public long value(final int plane, final int position) {
         return buffer.getLong(at(plane, 0, position));
     }
 
-    /**
-     * Changes a value.
-     *
-     * @param value not negative.
-     */
+    /** Sets a value, which must not be negative, and updates the maxima. */
     public void set(final int plane, final int position, final long value) {
         long old = buffer.getLong(at(plane, 0, position));
         if (old == value) {
@@ -87,12 +81,12 @@ public final class MaxTree {
         }
     }
 
-    /** Sets a value while all are collected; {@link #raise} follows. */
+    /** Sets a value without updating the maxima, for bulk loading. Call {@link #raise} after the last one. */
     void collect(final int plane, final int position, final long value) {
         buffer.putLong(at(plane, 0, position), value);
     }
 
-    /** Finds the maxima of the values that were collected at so many positions, the first ones. */
+    /** Computes the maxima over the first {@code positions} values after bulk loading. */
     void raise(final int plane, final int positions) {
         int entries = positions;
         for (int level = 1; level < height; level++) {
@@ -103,13 +97,13 @@ public final class MaxTree {
         }
     }
 
-    /** {@return largest value of an interval; zero where it is empty} */
+    /** {@return the largest value in a position range, or zero if the range is empty} */
     public long max(final int plane, final int from, final int to) {
         search(plane, from, to);
         return bestValue;
     }
 
-    /** {@return the first position of the largest value of an interval, or {@link RowTable#NONE} where all are zero} */
+    /** {@return the first position of the largest value in a range, or {@link RowTable#NONE} if all are zero} */
     public int positionOfMax(final int plane, final int from, final int to) {
         search(plane, from, to);
         if (bestValue == 0) {
@@ -125,12 +119,15 @@ public final class MaxTree {
         return entry;
     }
 
-    /** How many values of an interval are at least another, which is positive. */
+    /** Returns how many values in a position range are at least {@code least}, which must be positive. */
     int countAtLeast(final int plane, final int from, final int to, final long least) {
         return from < to ? countBelow(plane, height - 1, 0, entryAt(height - 1, to - 1) + 1, from, to, least) : 0;
     }
 
-    /** Counts below some entries of a level; what lies below an entry that is too small need not be looked at. */
+    /**
+     * Counts the matching values in the subtrees of a level's entries {@code first} to {@code end}, skipping those
+     * whose maximum is too small.
+     */
     private int countBelow(
             final int plane,
             final int level,
@@ -156,7 +153,10 @@ public final class MaxTree {
         return position >> (level * SHIFT);
     }
 
-    /** From both ends inwards and upwards, until a level has nothing left between them. */
+    /**
+     * Finds the entry with the range's maximum: checks the partial groups at both ends, then repeats one level up for
+     * the rest.
+     */
     private void search(final int plane, final int from, final int to) {
         bestValue = 0;
         bestLevel = 0;

@@ -1,14 +1,17 @@
 package io.stowage.engine.candidate;
 
-/** What new data may still take of a pool, so that what is lost can be rebuilt. */
+/** Limits the new data in a pool, so that enough free space remains for a rebuild. */
 public interface NewDataLimit {
-    /** What new data may certainly take, by what the candidates' figures tell: bytes, as by {@link #left}, or less. */
+    /**
+     * Returns a lower bound on {@link #left} from the candidate index alone, so pending grants need not be in the
+     * tables.
+     */
     long known(int pool, int tier, int width);
 
     /**
-     * What new data may still take. What was granted must be in the tables.
+     * Returns the bytes that new data can still use. All grants must be in the tables.
      *
-     * @return bytes, negative where the limit is exceeded already; {@link Long#MAX_VALUE} where there is none.
+     * @return a negative value if the limit is already exceeded, or {@link Long#MAX_VALUE} if there is no limit.
      */
     long left(int pool, int tier, int width);
 }

@@ -1,6 +1,8 @@
 package io.stowage.engine.candidate;
 
-/** Segments of one size and class, each with the chunk of a pool that was chosen for it and where that stands in the order. */
+/**
+ * A reusable list of the chunks chosen for segments of one pool, size and space class, with their topology positions.
+ */
 public final class PlacedSegments {
     private final int[] chunks;
     private final int[] positions;
@@ -8,50 +10,45 @@ public final class PlacedSegments {
     private int spaceClass;
     private long bytes;
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity segments at most.
-     */
+    /** Creates a list for up to {@code capacity} segments. */
     public PlacedSegments(final int capacity) {
         chunks = new int[capacity];
         positions = new int[capacity];
     }
 
-    /** Says what the segments to come are like. */
+    /** Sets the pool, space class and size of the segments to be added. */
     public void reset(final int poolRow, final int classCode, final long segmentBytes) {
         pool = poolRow;
         spaceClass = classCode;
         bytes = segmentBytes;
     }
 
-    /** Puts a segment on a chunk. */
+    /** Records the chunk row and topology position chosen for segment {@code i}. */
     public void set(final int i, final int chunk, final int position) {
         chunks[i] = chunk;
         positions[i] = position;
     }
 
-    /** {@return row of the chunk of a segment} */
+    /** {@return the chunk row of segment {@code i}} */
     public int chunk(final int i) {
         return chunks[i];
     }
 
-    /** {@return position of that chunk in the order} */
+    /** {@return the topology position of the chunk of segment {@code i}} */
     public int position(final int i) {
         return positions[i];
     }
 
-    /** {@return row of the pool} */
+    /** {@return the pool's row} */
     public int pool() {
         return pool;
     }
 
-    /** {@return space class} */
     public int spaceClass() {
         return spaceClass;
     }
 
-    /** {@return nominal size of each segment} */
+    /** {@return the nominal size of each segment} */
     public long bytes() {
         return bytes;
     }

@@ -4,7 +4,10 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.table.Invariant;
 import java.util.Arrays;
 
-/** What the chunks of each pool have and hold of each tier. Derived, like all of the {@link CandidateIndex}. */
+/**
+ * The total capacity and allocated space of each tier of each pool. Like the rest of the {@link CandidateIndex}, it is
+ * derived from the tables.
+ */
 public final class PoolFill {
     private final long[] capacity;
     private final long[] allocated;
@@ -12,18 +15,14 @@ public final class PoolFill {
     private long extentBytes;
     private long stateChanges;
 
-    /**
-     * Makes room for the sums.
-     *
-     * @param pools at most.
-     */
+    /** Creates totals for up to {@code pools} pools. */
     public PoolFill(final int pools) {
         capacity = new long[pools * SpaceClass.TIERS];
         allocated = new long[pools * SpaceClass.TIERS];
         moved = new long[pools * SpaceClass.TIERS];
     }
 
-    /** One of as many pools, with nothing in it. */
+    /** Returns a new instance for the same number of pools, with all totals zero. */
     PoolFill empty() {
         return new PoolFill(capacity.length / SpaceClass.TIERS);
     }
@@ -42,42 +41,42 @@ public final class PoolFill {
         allocated[pool * SpaceClass.TIERS + tier] += delta;
     }
 
-    /** What is allocated on chunks changed, by as much on each. */
+    /** Adds to {@link #moved} after the allocated space of {@code count} chunks has changed by {@code bytes} each. */
     void addMoves(final int pool, final int tier, final int count, final long bytes) {
         moved[pool * SpaceClass.TIERS + tier] += count * (Math.abs(bytes) + extentBytes);
     }
 
-    /** A chunk's state or capacity changed, or all was made anew. */
+    /** Records that a chunk's state or capacity has changed, or that the index was rebuilt. */
     void stateChanged() {
         stateChanges++;
     }
 
     /**
-     * By how much the room of chunks has changed at most, counted in whole extents: between two answers no sum of it has changed by more than they differ.
+     * Returns an increasing byte counter that bounds changes in free space. Between two readings, no total of free
+     * space, counted in whole extents, has changed by more than their difference.
      *
-     * @param sum pool's row times {@link SpaceClass#TIERS}, plus the tier's code.
-     * @return bytes, growing.
+     * @param sum the pool's row times {@link SpaceClass#TIERS}, plus the tier.
      */
     public long moved(final int sum) {
         return moved[sum];
     }
 
-    /** {@return size of an extent, in which that is counted, bytes} */
+    /** {@return the extent size that {@link #moved} assumes} */
     public long extentBytes() {
         return extentBytes;
     }
 
-    /** {@return how often a chunk's state or capacity has changed} */
+    /** {@return a counter that increases when any chunk's state or capacity changes} */
     public long stateChanges() {
         return stateChanges;
     }
 
-    /** Capacity of all chunks of a pool, whatever their state, bytes. */
+    /** Returns the capacity in bytes of all the pool's chunks, whatever their state. */
     public long capacity(final int pool, final int tier) {
         return capacity[pool * SpaceClass.TIERS + tier];
     }
 
-    /** What is allocated on all chunks of a pool, bytes. */
+    /** Returns the allocated bytes of all the pool's chunks. */
     public long allocated(final int pool, final int tier) {
         return allocated[pool * SpaceClass.TIERS + tier];
     }

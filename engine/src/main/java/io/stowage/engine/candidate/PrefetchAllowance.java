@@ -9,17 +9,21 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
 
 /**
- * How many placements an extent manager may hold in stock: a share of the extents that still fit. Only a query reads it, so recalls are not part of the state.
- * One that a restart forgets is repeated by the next refusal.
+ * Computes how many prefetched placements an extent manager may hold: a share of the extents that still fit, or none
+ * during a <i>recall</i>. Only queries read it, so recalls are not part of the state. A recall lost in a restart is
+ * repeated at the next refusal.
  */
 public final class PrefetchAllowance {
-    /** An extent manager may hold one in so many of the extents that fit. */
+    /** An extent manager may hold the number of extents that fit, divided by this. */
     private static final int SHARE = 8;
 
-    /** The last of a pool's capacity is never prefetched. */
+    /** The last share of a pool's capacity, which is never prefetched. */
     private static final long RESERVE_PPM = 50_000;
 
-    /** Long enough for the holders to ask, report, and have their thin placements measured, and for the refused request to come again. */
+    /**
+     * The duration of a recall: long enough for extent managers to query and report, for their thin placements to be
+     * measured, and for the refused request to be retried.
+     */
     private static final long RECALL_MS = 30_000;
 
     private final ConfigTable config;
@@ -43,7 +47,7 @@ public final class PrefetchAllowance {
         recalledUntilMs = new long[tables.pools.capacity() * SpaceClass.TIERS];
     }
 
-    /** Looks at every chunk of the pool. */
+    /** Returns how many extents one extent manager may prefetch. Scans every chunk of the pool. */
     public long extents(
             final int pool, final int spaceClass, final long segmentBytes, final int width, final long nowMs) {
         final int tier = SpaceClass.tier(spaceClass);
@@ -59,12 +63,15 @@ public final class PrefetchAllowance {
         return Math.max(0, fitting - reserve) / SHARE;
     }
 
-    /** A request may be waiting for the space that the stocks of a pool's tier take. */
+    /** Sets the allowance of a pool's tier to zero for a while, because a request may need the prefetched space. */
     public void recall(final int pool, final int tier, final long nowMs) {
         recalledUntilMs[pool * SpaceClass.TIERS + tier] = nowMs + RECALL_MS;
     }
 
-    /** A rebuild or evacuation has found no destination: recalls the stocks if a chunk could take the segment without them. */
+    /**
+     * Starts a recall if any chunk with prefetched placements has no space for the segment. Called when a rebuild or
+     * evacuation finds no destination.
+     */
     public void recallIfBlocking(final int pool, final int spaceClass, final long segmentBytes, final long nowMs) {
         final int tier = SpaceClass.tier(spaceClass);
         for (int position = order.poolStart(pool); position < order.poolEnd(pool); position++) {

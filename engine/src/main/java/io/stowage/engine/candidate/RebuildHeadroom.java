@@ -14,38 +14,40 @@ import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
 
 /**
- * How far new data may fill a tier of a pool, so that a lost chunk, node, brick or rack can be rebuilt. A refused write stops its users, and a rebuild that is not
- * whole is a warning: so this has a price that it never exceeds. New data is refused above the largest of
+ * Limits how far new data may fill a pool's tier, so that a lost chunk, node, brick or rack can be rebuilt. The
+ * headroom is capped, because a refused write stops applications while an incomplete rebuild only reduces redundancy.
+ * New data is refused above the largest of
  *
  * <pre>
  *  what fits without the worst domain
- *  what fits if each chunk leaves the share free that a rebuild may cost ({@link Setting#REBUILD_HEADROOM_MAX_PPM})
- *  what fits on as few nodes as an extent needs: nothing could be rebuilt there, and a further node takes nothing away
+ *  what fits in the whole pool, minus the cap ({@link Setting#REBUILD_HEADROOM_MAX_PPM})
+ *  what fits on the fewest nodes that an extent needs, where no rebuild is possible anyway
  * </pre>
  *
- * <p>Each grows with the site, and none depends on what the chunks hold or how they are. So it is found when chunks, their sizes, the settings or the widths of extents
- * change, and a decision compares two numbers. Of several widths in use the one with the largest limit counts.
+ * <p>Each amount grows as nodes are added, and none depends on the chunks' usage or health. The limit is therefore
+ * recomputed only when chunks, capacities, settings or extent widths change, and a decision just compares two numbers.
+ * With several widths in use, the largest limit applies.
  *
- * <p>Against it counts what the chunks hold, thin data as it was written. Copies under way are counted where they are read, and a chunk that has shrunk for no more than
- * its size.
+ * <p>Allocated space counts against the limit, with thin data at its written size. A running copy counts at its source,
+ * and a chunk that has shrunk counts for at most its capacity.
  */
 public final class RebuildHeadroom implements NewDataLimit {
-    /** What may be lost. */
+    /** The kind of failure domain for whose rebuild space is kept. */
     public enum Level {
-        /** Nothing is kept. */
+        /** No headroom is kept. */
         NONE,
         /** A chunk. */
         CHUNK,
         /** A node with all its chunks. */
         NODE,
-        /** A chassis; a node that has none stands for itself. */
+        /** A chassis. A node without one counts as its own brick. */
         BRICK,
         /** A rack. */
         RACK;
 
         private static final Level[] LEVELS = values();
 
-        /** A level by the value of its setting. */
+        /** Returns the level for a value of the {@code REBUILD_HEADROOM} setting. */
         public static Level of(final long value) {
             return LEVELS[(int) value];
         }
@@ -53,7 +55,7 @@ public final class RebuildHeadroom implements NewDataLimit {
 
     private static final long MILLION = 1_000_000;
 
-    /** What a rebuild may cost if nobody says so: a tenth for a chunk, and any price for whoever asks for more than the default. */
+    /** The default cap on the headroom at level CHUNK. Larger domains have no cap by default. */
     private static final long PRICE_OF_CHUNK_PPM = 100_000;
 
     private static final long UNKNOWN = -1;
@@ -67,12 +69,12 @@ public final class RebuildHeadroom implements NewDataLimit {
     private final PoolFill fill;
     private final UsableCapacity usable;
 
-    /** Of each chunk's tier and of each pool's: allocated there, and not counted. */
+    /** Allocated bytes that do not count against the limit, per chunk and tier, and summed per pool and tier. */
     private final long[] uncounted;
 
     private final long[] uncountedInPool;
 
-    /** Of each pool's tier: the limit, and the widths for which it was found. */
+    /** The cached limit per pool and tier, and the widths for which it was computed. */
     private final long[] limits;
 
     private final long[] limitedWidths;
@@ -97,7 +99,7 @@ public final class RebuildHeadroom implements NewDataLimit {
         rooms = new long[chunks.capacity() + WIDTHS];
     }
 
-    /** Starts anew: chunks are added one by one. */
+    /** Resets all totals and cached limits, before each chunk is added again with {@link #changed}. */
     void clear() {
         level = Level.of(config.value(Setting.REBUILD_HEADROOM));
         Arrays.fill(uncounted, 0);
@@ -106,14 +108,16 @@ public final class RebuildHeadroom implements NewDataLimit {
         Arrays.fill(limitOfWidth, UNKNOWN);
     }
 
-    /** A chunk's capacity is another one. */
+    /** Discards the cached limits of a pool's tier after a chunk's capacity has changed. */
     void capacityChanged(final int pool, final int tier) {
         final int sum = sumAt(pool, tier);
         limitedWidths[sum] = 0;
         Arrays.fill(limitOfWidth, sum * WIDTHS, (sum + 1) * WIDTHS, UNKNOWN);
     }
 
-    /** A chunk that is near a limit, was near one, or takes copies, holds something else. */
+    /**
+     * Recomputes a chunk's uncounted bytes. Call it when its incoming copies change, or its usage changes near a limit.
+     */
     void changed(final int chunk, final int tier) {
         final int at = chunk * SpaceClass.TIERS + tier;
         final long now = uncountedOf(chunk, tier);
@@ -126,12 +130,12 @@ public final class RebuildHeadroom implements NewDataLimit {
         return Math.max(copies, space.allocated(chunk, tier) - space.capacity(chunk, tier));
     }
 
-    /** What counts of the data that a tier of a pool holds, bytes. */
+    /** Returns the bytes in a pool's tier that count against the limit. */
     public long held(final int pool, final int tier) {
         return fill.allocated(pool, tier) - uncountedInPool[sumAt(pool, tier)];
     }
 
-    /** The same of a chunk. */
+    /** Returns the bytes on one chunk that count against the limit. */
     long heldOn(final int chunk, final int tier) {
         return space.allocated(chunk, tier) - uncounted[chunk * SpaceClass.TIERS + tier];
     }
@@ -165,7 +169,10 @@ public final class RebuildHeadroom implements NewDataLimit {
         return limit + Math.ceilDiv(limit, MILLION / PRICE_OF_CHUNK_PPM - 1);
     }
 
-    /** What is found for a width is kept, so that no sequence of requests costs a look at all chunks each time. */
+    /**
+     * Returns the largest limit of any width in {@code inUse}. Limits are cached per width, so no sequence of requests
+     * causes repeated scans of all chunks.
+     */
     private long largestLimit(final int pool, final int tier, final long inUse) {
         long most = 0;
         for (long left = inUse; left != 0; left &= left - 1) {
@@ -196,8 +203,9 @@ public final class RebuildHeadroom implements NewDataLimit {
     }
 
     /**
-     * What fits on a domain and on one node less than an extent needs: were it all there is, nothing could be rebuilt without the domain, and nothing would be kept. So what joins it
-     * takes nothing away either. Only domains are looked at that can have more than was found already, which in a large pool is none.
+     * Returns the most that fits on one domain plus {@code width - 1} other hosts, or {@code found} if that is larger.
+     * Such a pool could not rebuild the domain and would keep no headroom, and adding nodes must not lower the limit.
+     * Only domains that could exceed {@code found} are examined; a large pool has none.
      */
     private long beyondRebuild(
             final int pool, final int tier, final boolean nodesApart, final int width, final long found) {
@@ -220,7 +228,10 @@ public final class RebuildHeadroom implements NewDataLimit {
         return most;
     }
 
-    /** Collects the largest nodes, or chunks where segments may share a node, apart from those with a chunk in an interval. */
+    /**
+     * Stores the capacities of the {@code count} largest hosts in {@link #rooms} and returns their sum. Skips hosts
+     * with a chunk in the given position range.
+     */
     private long sumOfLargest(
             final int pool, final int tier, final boolean nodesApart, final int count, final int from, final int to) {
         Arrays.fill(rooms, 0, count, 0);
@@ -250,7 +261,7 @@ public final class RebuildHeadroom implements NewDataLimit {
         return size;
     }
 
-    /** Keeps the largest in order. */
+    /** Inserts a size into the descending list of the {@code count} largest sizes. */
     private void insert(final long size, final int count) {
         int at = count;
         while (at > 0 && rooms[at - 1] < size) {
@@ -262,7 +273,7 @@ public final class RebuildHeadroom implements NewDataLimit {
         }
     }
 
-    /** Whether no two segments of an extent share a node: false: no two share a chunk. */
+    /** Returns true if an extent's segments must be on different nodes, or false if different chunks suffice. */
     public static boolean nodesApart(final ConfigTable config) {
         return config.value(Setting.MIN_SPREAD) != 0;
     }
@@ -271,7 +282,7 @@ public final class RebuildHeadroom implements NewDataLimit {
         return pool * SpaceClass.TIERS + tier;
     }
 
-    /** Recomputes what does not count. */
+    /** Checks each pool's uncounted bytes against its chunks. */
     void verify() {
         final long[] expected = new long[uncountedInPool.length];
         for (int position = 0; position < order.count(); position++) {

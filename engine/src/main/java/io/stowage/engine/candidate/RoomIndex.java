@@ -3,10 +3,11 @@ package io.stowage.engine.candidate;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * The room of every chunk that takes segments, whatever its size, view by view: for a segment larger than an extent, and to
- * count what fits where a request is refused. A view is opened by a look at all chunks, followed until the end of the command and
- * then closed, so that a command looks at all chunks once for each view that it asks for, however many items it has, and
- * one that asks for none pays nothing.
+ * Indexes the exact free space of every eligible chunk, per view. It serves segments larger than an extent, and counts
+ * the chunks with space when a request is refused.
+ *
+ * <p>Opening a view scans all chunks. The view is then kept up to date until the command ends. A command thus pays one
+ * scan per view that it uses, however many items it has, and nothing if it uses none.
  */
 public final class RoomIndex {
     private final TopologyOrder order;
@@ -22,11 +23,7 @@ public final class RoomIndex {
         rooms = new MaxTree(memory, CandidateView.COUNT, chunks);
     }
 
-    /**
-     * Opens a view, unless it is open.
-     *
-     * @param view of {@link CandidateView}.
-     */
+    /** Builds the index for a {@link CandidateView}, unless it is already open. */
     public void open(final int view) {
         if ((open & 1 << view) == 0) {
             for (int position = 0; position < order.count(); position++) {
@@ -38,7 +35,7 @@ public final class RoomIndex {
         }
     }
 
-    /** Closes all views: from now on nothing is followed. */
+    /** Closes all views, which stops their updates. */
     public void close() {
         open = 0;
     }
@@ -47,7 +44,7 @@ public final class RoomIndex {
         return open != 0;
     }
 
-    /** The space of a chunk changed. */
+    /** Updates the open views after a chunk's space has changed. */
     void follow(final int chunk, final int tier, final int position) {
         for (int left = open & CandidateView.maskOf(tier); left != 0; left &= left - 1) {
             final int view = Integer.numberOfTrailingZeros(left);
@@ -56,7 +53,7 @@ public final class RoomIndex {
         changes++;
     }
 
-    /** {@return how often any room has changed: a count is true while this stays the same} */
+    /** {@return a modification count; a result of {@link #count} stays valid while it is unchanged} */
     public long changes() {
         return changes;
     }
@@ -67,9 +64,9 @@ public final class RoomIndex {
     }
 
     /**
-     * How many chunks have room for a segment.
+     * Returns how many chunks in a position range have space for a segment. The view must be open.
      *
-     * @param bytes of the segment, at least 1.
+     * @param bytes the segment's size, at least 1.
      */
     public int count(final int view, final int from, final int to, final long bytes) {
         return rooms.countAtLeast(view, from, to, bytes);

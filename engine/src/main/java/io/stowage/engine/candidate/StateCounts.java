@@ -5,14 +5,14 @@ import io.stowage.engine.state.SpaceClass;
 import java.util.Arrays;
 
 /**
- * How many chunks of a pool each filter leaves that asks for no space. No grant changes that: it is counted when somebody asks
- * and a state has changed since.
+ * Counts the chunks of a pool that pass each filter before the space filter. Grants do not affect these counts, so they
+ * are cached until a chunk's state changes.
  */
 public final class StateCounts {
     private final ChunkTable chunks;
     private final CandidateIndex index;
 
-    /** Of each tier of each pool. */
+    /** The chunks that pass each filter, per pool and tier. */
     private final int[][] left;
 
     private final long[] countedAt;
@@ -25,7 +25,7 @@ public final class StateCounts {
         countedAt = new long[left.length];
     }
 
-    /** Counts for a pool and a tier, of which {@link #leftBy} tells then. */
+    /** Selects the pool and tier for {@link #leftBy}, and recounts if necessary. */
     public void count(final int pool, final int tier) {
         counted = pool * SpaceClass.TIERS + tier;
         if (countedAt[counted] != index.stateChanges()) {
@@ -38,7 +38,9 @@ public final class StateCounts {
         }
     }
 
-    /** Chunks that pass a filter before {@link ChunkFilter#SPACE}, and all before it. */
+    /**
+     * Returns how many chunks pass this filter and all earlier ones. The filter must precede {@link ChunkFilter#SPACE}.
+     */
     public int leftBy(final ChunkFilter filter) {
         return left[counted][filter.ordinal()];
     }

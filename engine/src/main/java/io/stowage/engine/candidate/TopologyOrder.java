@@ -8,8 +8,8 @@ import io.stowage.engine.table.TableBuffer;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * One order of all chunks: by pool, zone, rack, brick, node and row, so that every pool, and every domain and node within a
- * pool, is an interval of positions.
+ * Sorts all chunks by pool, zone, rack, brick, node and row, so that each pool, and each failure domain within a pool,
+ * is a contiguous range of <i>positions</i>.
  *
  * <pre>
  *  for each position, 8 bytes                                  and apart, 8 bytes
@@ -19,13 +19,13 @@ import io.stowage.engine.table.TableMemory;
  *    0 start              4 end                                  0 offset of its domain
  * </pre>
  *
- * What each decision reads is small, so that it stays near the processor; what only crowded placements ask for stands apart.
- * A node that hangs under its rack without a brick is a brick of its own. The order follows from the rows alone, so that it is
- * the same after a restart. It is made anew by counting sorts, in time proportional to all chunks, when the topology has
- * changed and somebody asks.
+ * The data that every decision reads is kept small so that it stays in cache; node bounds, which only crowded
+ * placements need, are stored separately. A node without a brick counts as its own brick. The order depends only on the
+ * table rows, so it is the same after a restart. After a topology change it is rebuilt on demand with counting sorts,
+ * in linear time.
  */
 public final class TopologyOrder {
-    /** Levels of a domain, from the smallest. */
+    /** A node: the lowest failure domain level. */
     public static final int NODE = 0;
 
     /** A chassis, or a node without one. */
@@ -46,7 +46,10 @@ public final class TopologyOrder {
     private static final int END = START + Integer.BYTES;
     private static final int INTERVAL_STRIDE = END + Integer.BYTES;
 
-    /** So few signposts that they stay near the processor: the next segment of an extent waits for the domain of the one before. */
+    /**
+     * Only every eighth position has a pointer to its domain, so that the pointers stay in cache. Their latency
+     * matters, because each segment's choice depends on the previous segment's domain.
+     */
     private static final int SIGNPOST_SHIFT = 3;
 
     private final ChunkTable chunks;
@@ -71,11 +74,7 @@ public final class TopologyOrder {
     private final Key byPool;
     private int count;
 
-    /**
-     * Takes the memory.
-     *
-     * @param pools at most.
-     */
+    /** Allocates an empty order for up to {@code pools} pools. */
     public TopologyOrder(
             final TableMemory memory,
             final ChunkTable chunks,
@@ -107,7 +106,7 @@ public final class TopologyOrder {
         byPool = chunks::pool;
     }
 
-    /** Makes the order anew from the tables. */
+    /** Rebuilds the order from the tables. */
     public void build() {
         rankNodes();
         count = 0;
@@ -149,10 +148,10 @@ public final class TopologyOrder {
     }
 
     /**
-     * The positions of each pool, permuted so that their rows ascend. A pass over a pool's tables in this order reads memory sequentially.
+     * Returns a pool's positions in order of ascending chunk row, so that a scan reads the tables sequentially.
      *
-     * @param index from the start of a pool to its end.
-     * @return position in the same pool.
+     * @param index a value between the pool's start and end positions.
+     * @return a position in the same pool.
      */
     public int inRowOrder(final int index) {
         return inRowOrder[index];
@@ -177,7 +176,7 @@ public final class TopologyOrder {
         int of(int row);
     }
 
-    /** A stable counting sort of the first rows. */
+    /** Sorts the first {@code length} entries of {@code rows} with a stable counting sort. */
     private void sort(final int length, final int keys, final Key key) {
         java.util.Arrays.fill(counts, 0, keys + 1, 0);
         for (int i = 0; i < length; i++) {
@@ -217,7 +216,7 @@ public final class TopologyOrder {
         }
     }
 
-    /** Offset of the last signpost at or before a position. */
+    /** Returns the byte offset of the last domain pointer at or before a position. */
     private static int signpost(final int position) {
         return (position >> SIGNPOST_SHIFT) * Integer.BYTES;
     }
@@ -235,7 +234,9 @@ public final class TopologyOrder {
                 && domainOf(level, chunks.node(chunk)) == domainOf(level, chunks.node(other));
     }
 
-    /** Row of a node's domain; a node without a brick stands for itself, told apart by its sign. */
+    /**
+     * Returns the row of a node's domain at a level. For a node without a brick, the brick is a unique negative number.
+     */
     private int domainOf(final int level, final int node) {
         return switch (level) {
             case NODE -> node;
@@ -245,36 +246,36 @@ public final class TopologyOrder {
         };
     }
 
-    /** Length of the order. */
+    /** Returns the number of chunks in the order. */
     public int count() {
         return count;
     }
 
-    /** Rows of pools, at most. */
+    /** Returns the maximum number of pools. */
     int pools() {
         return poolStarts.length - 1;
     }
 
-    /** First position of a pool: position. */
+    /** Returns a pool's first position. */
     public int poolStart(final int pool) {
         return poolStarts[pool];
     }
 
-    /** Position behind the last of a pool: position. */
+    /** Returns a pool's end position, exclusive. */
     public int poolEnd(final int pool) {
         return poolStarts[pool + 1];
     }
 
     /**
-     * Domains in which a pool has a chunk, whatever its state.
+     * Returns the number of domains in which the pool has a chunk in any state.
      *
-     * @param level of {@link #BRICK} to {@link #ZONE}.
+     * @param level from {@link #BRICK} to {@link #ZONE}.
      */
     public int domains(final int pool, final int level) {
         return domainCounts[pool * LEVELS + level];
     }
 
-    /** Pool of a position: row. */
+    /** Returns the row of the pool that contains a position. */
     int pool(final int position) {
         int pool = 0;
         while (position >= poolStarts[pool + 1]) {
@@ -283,35 +284,25 @@ public final class TopologyOrder {
         return pool;
     }
 
-    /** Position of a chunk: position, or {@link RowTable#NONE} where it has none yet. */
+    /** Returns the position of a chunk row, or {@link RowTable#NONE} if it has none yet. */
     public int position(final int chunk) {
         return positions.getInt(chunk * Integer.BYTES) - 1;
     }
 
-    /**
-     * Chunk at a position.
-     *
-     * @param position below {@link #count}.
-     * @return row.
-     */
+    /** Returns the row of the chunk at a position, which must be below {@link #count}. */
     public int chunk(final int position) {
         return buffer.getInt(position * STRIDE + CHUNK);
     }
 
-    /**
-     * Id of the chunk at a position.
-     *
-     * @param position below {@link #count}.
-     */
+    /** Returns the ID of the chunk at a position, which must be below {@link #count}. */
     public int id(final int position) {
         return buffer.getInt(position * STRIDE + ID);
     }
 
     /**
-     * First position of the domain around a position, in the same pool.
+     * Returns the first position of the domain that contains a position, within its pool.
      *
-     * @param level of {@link #NODE} to {@link #ZONE}.
-     * @return position.
+     * @param level from {@link #NODE} to {@link #ZONE}.
      */
     public int start(final int position, final int level) {
         return level == NODE
@@ -320,10 +311,9 @@ public final class TopologyOrder {
     }
 
     /**
-     * Position behind the last of the domain around a position, in the same pool.
+     * Returns the exclusive end position of the domain that contains a position, within its pool.
      *
-     * @param level of {@link #NODE} to {@link #ZONE}.
-     * @return position.
+     * @param level from {@link #NODE} to {@link #ZONE}.
      */
     public int end(final int position, final int level) {
         return level == NODE
@@ -340,32 +330,33 @@ public final class TopologyOrder {
     }
 
     /**
-     * First position, in a pool, of the domain in which a node of any pool stands, or where it would be: the domain is
-     * empty there if its end is the same.
+     * Returns the first position of a node's domain within a pool; the node need not have a chunk there. If the domain
+     * has none either, this equals {@link #endOf}.
      *
-     * @param level of {@link #NODE} to {@link #ZONE}.
-     * @return position.
+     * @param level from {@link #NODE} to {@link #ZONE}.
      */
     public int startOf(final int pool, final int node, final int level) {
         return search(pool, node, level, 0);
     }
 
     /**
-     * Position behind the last, in a pool, of the domain in which a node of any pool stands.
+     * Returns the exclusive end position of a node's domain within a pool; the node need not have a chunk there.
      *
-     * @param level of {@link #NODE} to {@link #ZONE}.
-     * @return position.
+     * @param level from {@link #NODE} to {@link #ZONE}.
      */
     public int endOf(final int pool, final int node, final int level) {
         return search(pool, node, level, 1);
     }
 
-    /** First position of a zone in a pool, or where it would be: position. */
+    /**
+     * Returns the first position of a zone within a pool. If the zone has no chunk there, this equals
+     * {@link #endOfZone}.
+     */
     public int startOfZone(final int pool, final int zone) {
         return searchZone(pool, zone);
     }
 
-    /** Position behind the last of a zone in a pool: position. */
+    /** Returns the exclusive end position of a zone within a pool. */
     public int endOfZone(final int pool, final int zone) {
         return searchZone(pool, zone + 1);
     }

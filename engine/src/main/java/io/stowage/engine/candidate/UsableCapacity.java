@@ -3,18 +3,19 @@ package io.stowage.engine.candidate;
 import io.stowage.engine.candidate.RebuildHeadroom.Level;
 
 /**
- * How much of a pool's capacity the widest extent can use once its largest domain is lost. An extent of w segments puts one on
- * each of w <i>units</i>: nodes, or chunks where its segments may share a node. So where a unit is larger than the share that the
- * others can match, what it has more is of no use:
+ * Computes how much of a pool's capacity extents of one width can use, optionally after its worst failure domain is
+ * lost. An extent of width w puts one segment on each of w <i>hosts</i>: nodes, or chunks if segments may share a node.
+ * Capacity on one host that the others cannot match is therefore unusable:
  *
  * <pre>
- *  usable = w * n   for the largest n with   sum of min(unit, n) over what is left  &gt;=  w * n,   all where no unit is cut
+ *  usable = w * n   for the largest n with   sum of min(size, n) over the remaining hosts  &gt;=  w * n
  *
- *    unit sizes 8 2 2 2, w = 3:   n = 3:  3 + 2 + 2 + 2 = 9 = 3 * 3      9 of 14 can be used
+ *    host sizes 8 2 2 2, w = 3:   n = 3:  3 + 2 + 2 + 2 = 9 = 3 * 3      9 of 14 can be used
  * </pre>
  *
- * Both sides grow with n, the left one ever slower, so that n is found from above by Newton's steps; at most w of the units are cut.
- * Which domain is lost is the one whose loss is the worst at that n. Nothing can be used where fewer than w units are left.
+ * The left side is concave in n, so Newton's method finds n from above. At most w hosts are capped at n; if none is,
+ * all capacity is usable. The lost domain is the one whose loss costs most at that n. With fewer than w hosts left,
+ * nothing is usable.
  */
 public final class UsableCapacity {
     private final TopologyOrder order;
@@ -30,25 +31,23 @@ public final class UsableCapacity {
     private int worstCut;
     private long rest;
 
-    /** Capacity of the chunk at a position. */
+    /** Supplies the capacity of the chunk at a topology position. */
     @FunctionalInterface
     public interface CapacityAt {
-        /** {@return bytes; 0 where it does not count} */
+        /** {@return the capacity in bytes, or 0 to ignore the chunk} */
         long at(int position, int tier);
     }
 
-    /** Looks at chunks in their order. */
     public UsableCapacity(final TopologyOrder order, final CapacityAt capacity) {
         this.order = order;
         this.capacity = capacity;
     }
 
     /**
-     * Finds what can be used.
+     * Returns the usable bytes without the worst domain of {@code level}, or 0 if too few hosts remain.
      *
-     * @param separates whether the segments of an extent share no node.
-     * @param width     segments of the widest extent, at least 1.
-     * @return bytes; 0: too little is left for such an extent.
+     * @param separates whether an extent's segments must be on different nodes.
+     * @param width the segments per extent, at least 1.
      */
     public long find(final int pool, final int tierCode, final Level level, final boolean separates, final int width) {
         tier = tierCode;
@@ -72,12 +71,14 @@ public final class UsableCapacity {
         return 0;
     }
 
-    /** Capacity that was left in the case found last: bytes, whether or not they can be used. */
+    /**
+     * Returns the capacity in bytes, usable or not, that remained without the largest domain in the last {@link #find}.
+     */
     public long rest() {
         return rest;
     }
 
-    /** Adds up all units, none for more than a size, and finds the domain that has the largest part of that. */
+    /** Sums the hosts' sizes, each capped at {@code most}, and finds the domain that contributes most to the sum. */
     private void scan(final int pool, final long most) {
         below = 0;
         cut = 0;

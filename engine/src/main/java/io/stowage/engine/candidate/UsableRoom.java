@@ -3,7 +3,8 @@ package io.stowage.engine.candidate;
 import io.stowage.engine.table.RowTable;
 
 /**
- * How many extents the free room holds, and what of it is of no use, because one node has more than the others can match. For people: it looks at every chunk.
+ * Computes how many extents fit in a pool's free space, and how much of it is <i>stranded</i> because one node has more
+ * than the others can match. It scans every chunk, so it is used only for queries.
  */
 public final class UsableRoom {
     private final TopologyOrder order;
@@ -17,10 +18,10 @@ public final class UsableRoom {
     private long missingBytes;
     private int strandedNode = RowTable.NONE;
 
-    /** Room of the chunk at a position. */
+    /** Supplies the free space of the chunk at a topology position. */
     @FunctionalInterface
     interface RoomAt {
-        /** Bytes of new data. */
+        /** Returns the bytes available to new data. */
         long at(int position, int tier);
     }
 
@@ -31,7 +32,10 @@ public final class UsableRoom {
         starts = new int[chunks];
     }
 
-    /** Adds up the room of each node, or of each chunk where segments may share a node, in whole extents. */
+    /**
+     * Counts the whole segments of size {@code bytes} that fit on each node, or on each chunk if segments may share a
+     * node.
+     */
     void measure(final int pool, final int tier, final boolean nodesApart, final long bytes) {
         extentBytes = bytes;
         nodes = 0;
@@ -47,16 +51,12 @@ public final class UsableRoom {
         }
     }
 
-    /**
-     * Extents that fit.
-     *
-     * @param width segments of each, of the size of an extent.
-     */
+    /** Returns how many extents of {@code width} segments fit, at the segment size last measured. */
     long extents(final int width) {
         return nodes == 0 ? 0 : FittingExtents.count(rooms, nodes, width);
     }
 
-    /** Finds what extents of a width leave over, and where most of that is. */
+    /** Computes the free space that extents of this width cannot use, and finds the node with most of it. */
     void findStranded(final int width) {
         final long fitting = extents(width);
         strandedBytes = strandedThere = missingBytes = 0;
@@ -79,22 +79,22 @@ public final class UsableRoom {
         }
     }
 
-    /** {@return room of no use, bytes} */
+    /** {@return the free bytes that are unusable because other nodes lack space for the sibling segments} */
     public long strandedBytes() {
         return strandedBytes;
     }
 
-    /** {@return first position of the node with most of it, or {@link RowTable#NONE}} */
+    /** {@return the first position of the node with the most stranded space, or {@link RowTable#NONE}} */
     public int strandedNode() {
         return strandedNode;
     }
 
-    /** {@return what of it is there, bytes} */
+    /** {@return the stranded bytes on {@link #strandedNode}} */
     public long strandedThere() {
         return strandedThere;
     }
 
-    /** {@return room on other nodes that would make all of that useful, bytes} */
+    /** {@return the additional bytes that other nodes need to make all stranded space usable} */
     public long missingBytes() {
         return missingBytes;
     }

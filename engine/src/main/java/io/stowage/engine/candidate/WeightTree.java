@@ -5,8 +5,8 @@ import io.stowage.engine.table.TableMemory;
 import java.util.Arrays;
 
 /**
- * Sums over blocks of positions, for several planes alike: the weight before a block, and the block in which a given weight
- * falls, both in a few cache lines.
+ * An 8-ary prefix-sum tree over block weights, with several independent planes. It finds the total weight before a
+ * block, or the block that contains a cumulative weight, in a few cache lines.
  *
  * <pre>
  *  a plane: levels from the lowest; a node has 8 children and is a cache line
@@ -17,9 +17,8 @@ import java.util.Arrays;
  *    node of level 1     the same over 8 nodes of level 0, and so on up to one node
  * </pre>
  *
- * With the sums of what is before it, a search finds a child by seven comparisons that wait for nothing and without a branch
- * that could be mispredicted: the sign of a difference counts. A change touches at most 7 entries a level; it happens only when
- * a chunk enters or leaves a view.
+ * Because nodes store prefix sums, a search picks a child with seven independent, branch-free comparisons. An update
+ * touches at most 7 entries per level, and is needed only when a chunk changes its views or its weight.
  */
 final class WeightTree {
     private static final int SHIFT = 3;
@@ -41,7 +40,7 @@ final class WeightTree {
         int entries = maxBlocks;
         do {
             levels[level++] = length;
-            // One node more than the entries fill: the sum before the entry behind the last one is asked for too.
+            // One extra node, because callers also query the prefix sum at the end position.
             entries = (entries >> SHIFT) + 1;
             length += entries * NODE_LENGTH;
         } while (entries > 1);
@@ -51,7 +50,7 @@ final class WeightTree {
         height = level;
     }
 
-    /** Forgets all weights; only so many blocks are used from now on. */
+    /** Sets all weights to zero, and adapts the tree's height to the number of blocks in use. */
     void clear(final int blocks) {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
         Arrays.fill(totals, 0);
@@ -61,13 +60,13 @@ final class WeightTree {
         }
     }
 
-    /** Adds to the weight of a block while all are collected; {@link #sumUp} follows. */
+    /** Adds to a block's weight during bulk loading. Call {@link #sumUp} after the last one. */
     void collect(final int plane, final int block, final long weight) {
         final int at = node(plane, 0, block >> SHIFT) + (block & LANES) * Long.BYTES;
         buffer.putLong(at, buffer.getLong(at) + weight);
     }
 
-    /** Makes sums of the weights that were collected since {@link #clear}. */
+    /** Converts the weights collected since {@link #clear} into prefix sums. */
     void sumUp(final int plane, final int blocks) {
         int entries = blocks;
         for (int level = 0; level < height; level++) {
@@ -95,7 +94,7 @@ final class WeightTree {
         return sum;
     }
 
-    /** Changes the weight of a block. */
+    /** Adds {@code delta} to a block's weight. */
     void add(final int plane, final int block, final long delta) {
         int entry = block;
         for (int level = 0; level < height; level++) {
@@ -109,12 +108,12 @@ final class WeightTree {
         totals[plane] += delta;
     }
 
-    /** Weight of all blocks. */
+    /** Returns the total weight of all blocks. */
     long total(final int plane) {
         return totals[plane];
     }
 
-    /** Weight of all blocks before one. */
+    /** Returns the total weight of the blocks before the given one. */
     long before(final int plane, final int block) {
         long sum = 0;
         int entry = block;
@@ -125,7 +124,9 @@ final class WeightTree {
         return sum;
     }
 
-    /** The block in which a weight falls, from 0 to {@link #total} - 1; {@link #remainder} is what is left of it there. */
+    /**
+     * Returns the block that contains a cumulative weight, from 0 to {@link #total} - 1, and sets {@link #remainder}.
+     */
     int find(final int plane, final long weight) {
         long left = weight;
         int entry = 0;
@@ -146,12 +147,12 @@ final class WeightTree {
         return entry;
     }
 
-    /** 1 if a weight falls before a child, else 0. */
+    /** Returns 1 if the weight is less than the child's prefix sum, or else 0. */
     private int isBelow(final long weight, final int node, final int lane) {
         return (int) ((weight - buffer.getLong(node + lane * Long.BYTES)) >>> (Long.SIZE - 1));
     }
 
-    /** Weight of the blocks before that which was found last, taken from the weight that was looked for. */
+    /** Returns the offset of the weight passed to the last {@link #find} within the block that it returned. */
     long remainder() {
         return remainder;
     }

@@ -1,7 +1,9 @@
 /**
- * The chunks that can take segments, in one order in which every pool and every domain of it is an interval, with sums of
- * their capacity and maxima of their room. Derived from the tables and kept with each change; never part of a snapshot or
- * of the state hash. Told by {@code space}, {@code chunk} and {@code topology}; asked by {@code placement}.
+ * Indexes of the chunks that can take segments. Chunks are ordered so that each pool and failure domain is a contiguous
+ * range, with prefix sums of capacity and range maxima of free space.
+ *
+ * <p>The indexes are derived from the tables, and are not part of a snapshot or the state hash. {@code space},
+ * {@code chunk} and {@code topology} update them; {@code placement} reads them.
  */
 @NullMarked
 package io.stowage.engine.candidate;

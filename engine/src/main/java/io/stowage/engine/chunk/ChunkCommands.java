@@ -28,7 +28,7 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.topology.NodeCommands;
 import io.stowage.engine.topology.Topology;
 
-/** Removal of chunks, from the start of their evacuation to its end, and moves between pools. */
+/** Handles the commands that start, cancel and complete a chunk's removal, or move a chunk to another pool. */
 public final class ChunkCommands {
     private final ClusterTable cluster;
     private final Topology topology;
@@ -53,12 +53,6 @@ public final class ChunkCommands {
     private final CompleteRemovalDecoder completeRemoval = new CompleteRemovalDecoder();
     private final MoveChunkDecoder moveChunk = new MoveChunkDecoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param accounting to close.
-     * @param slots      that a chunk must not hold when it goes.
-     */
     public ChunkCommands(
             final Tables tables,
             final Topology topology,
@@ -91,7 +85,7 @@ public final class ChunkCommands {
         this.replies = replies;
     }
 
-    /** Starts the evacuation of a chunk. */
+    /** Starts draining a chunk by marking it REMOVING. */
     public void removeChunk(final CommandContext command) {
         removeChunk.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = find(command, removeChunk.chunk());
@@ -106,7 +100,10 @@ public final class ChunkCommands {
         replies.send(command, ResultCode.OK);
     }
 
-    /** Starts the evacuation of a set. One by one, the first segments would go to the chunks that are marked last, and move twice. */
+    /**
+     * Starts draining several chunks atomically. If they were marked one by one, segments could move to a chunk that is
+     * marked later, and have to move again.
+     */
     public void removeChunks(final CommandContext command) {
         for (final RemoveChunksDecoder.ChunksDecoder set = setOf(command); set.hasNext(); ) {
             if (find(command, set.next().chunk()) == RowTable.NONE) {
@@ -133,7 +130,7 @@ public final class ChunkCommands {
         moves.removalChanged(chunk, command.timestampMs());
     }
 
-    /** Takes a chunk back into use. */
+    /** Cancels a chunk's drain and returns it to service. */
     public void cancelRemoval(final CommandContext command) {
         cancelRemoval.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = findRemoving(command, cancelRemoval.chunk());
@@ -144,14 +141,14 @@ public final class ChunkCommands {
         }
     }
 
-    /** Forgets a chunk on which nothing is left. */
+    /** Deletes a REMOVING chunk, provided that it has no segments, reservations or running copies. */
     public void completeRemoval(final CommandContext command) {
         completeRemoval.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = findRemoving(command, completeRemoval.chunk());
         if (chunk == RowTable.NONE) {
             return;
         }
-        // A row without segments holds prefetched placements, which count as reserved.
+        // A space row without segments holds prefetched placements, which count as reserved.
         if (chunks.segments(chunk) > 0) {
             replies.send(command, ResultCode.CONFLICT, Reason.SEGMENTS_LEFT, 0, chunks.segments(chunk));
             return;

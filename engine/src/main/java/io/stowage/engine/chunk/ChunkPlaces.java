@@ -13,9 +13,12 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 
-/** On which node each chunk stands. An address is a property that changes: who a chunk is, its disk says. */
+/**
+ * Maintains which node and port each chunk is on. A chunk's address can change, because its identity is the ID stored
+ * on its disk.
+ */
 public final class ChunkPlaces {
-    /** Port of a chunk whose disk is nobody knows where: another one has taken its place. */
+    /** The port of a chunk whose location is unknown because another disk has taken its address. */
     static final int NOWHERE = 0;
 
     private final ChunkTable chunks;
@@ -36,7 +39,7 @@ public final class ChunkPlaces {
         this.isolation = isolation;
     }
 
-    /** A new chunk joins its node. */
+    /** Adds a chunk to its node's list, and applies the node's maintenance and network isolation to it. */
     void join(final CommandContext command, final int chunk) {
         final int node = chunks.node(chunk);
         final int first = nodes.firstChunk(node);
@@ -55,7 +58,7 @@ public final class ChunkPlaces {
         }
     }
 
-    /** A chunk leaves its node. */
+    /** Removes a chunk from its node's list. */
     void leave(final int chunk) {
         final int node = chunks.node(chunk);
         final int next = chunks.nextOnNode(chunk);
@@ -72,7 +75,7 @@ public final class ChunkPlaces {
         endSpeaking(chunk);
     }
 
-    /** The disk of a chunk is at another address now. */
+    /** Moves a chunk to a new node and port, after its disk has registered there. */
     void move(final CommandContext command, final int chunk, final int node, final int port) {
         if (!chunks.isPresent(chunk)) {
             nodes.addSilentChunks(chunks.node(chunk), -1);
@@ -87,7 +90,7 @@ public final class ChunkPlaces {
         join(command, chunk);
     }
 
-    /** Segments or reservations. */
+    /** Returns whether the chunk has segments or reservations. */
     private boolean holdsAny(final int chunk) {
         return chunks.segments(chunk) > 0
                 || space.allocated(chunk, SpaceClass.CAPACITY) + space.allocated(chunk, SpaceClass.PERFORMANCE) > 0;
@@ -102,7 +105,10 @@ public final class ChunkPlaces {
         return false;
     }
 
-    /** Another disk is where that of a chunk was: its segments are missing at once, unless its node is being worked on. */
+    /**
+     * Clears the address of a chunk whose disk has been replaced. The chunk becomes LOST at once, unless its node is in
+     * maintenance.
+     */
     void displace(final CommandContext command, final int chunk) {
         chunks.place(chunk, chunks.node(chunk), NOWHERE);
         endSpeaking(chunk);
@@ -110,11 +116,12 @@ public final class ChunkPlaces {
     }
 
     /**
-     * An older copy of the state was put back. Disks that carry their ids may have moved since it was made: each is silent until its daemon has said where it is.
+     * Revokes the daemons' claims after a backup is restored, because disks that store their IDs may have moved since.
+     * Each such chunk counts as unresponsive until its daemon registers again.
      */
     public void doubtAll(final CommandContext command) {
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
-            // One that was never heard may have been claimed since.
+            // A chunk that had never sent a keepalive may have been claimed since the backup.
             final boolean wasHeard = chunks.incarnation(chunk) != 0;
             if (chunks.isUsed(chunk) && (chunks.claim(chunk) != Claim.ANYBODY || !wasHeard)) {
                 chunks.claim(chunk, Claim.NOBODY);
@@ -125,7 +132,10 @@ public final class ChunkPlaces {
         }
     }
 
-    /** A node has got another address. Daemons have claimed their chunks for the address that they told, and may still run there. */
+    /**
+     * Revokes the claims on a node's chunks after its address has changed. The daemons claimed them for the old
+     * address, and may still be running there.
+     */
     public void voidClaims(final int node) {
         for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {
             if (chunks.claim(chunk) != Claim.ANYBODY) {
@@ -134,7 +144,7 @@ public final class ChunkPlaces {
         }
     }
 
-    /** Counts the chunks of each node anew, and the silent ones among them. */
+    /** Checks each node's counts of chunks and unresponsive chunks. */
     public void verify() {
         for (int node = 0; node < nodes.highWater(); node++) {
             if (!nodes.isUsed(node)) {

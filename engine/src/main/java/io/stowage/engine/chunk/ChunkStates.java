@@ -22,17 +22,17 @@ import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.Invariant;
 
 /**
- * The only code that changes a chunk's admin state, health or isolation, and with them the counts, the candidates of
- * a placement and the news to the extent managers.
+ * Makes all changes to a chunk's administrative state, health and isolation. This keeps the cluster's counts and the
+ * candidate index consistent, and ensures that extent managers are notified.
  *
  * <pre>
- *  health:  INITIALIZING --keepalive--> HEALTHY &lt;--&gt; WARNING      (each keepalive says which)
+ *  health:  INITIALIZING --keepalive--> HEALTHY &lt;--&gt; WARNING      (set by each keepalive)
  *           HEALTHY, WARNING --session timeout--> DISCONNECTED --recover delay--> LOST
  *           DISCONNECTED, LOST --keepalive--> HEALTHY or WARNING
- *           INITIALIZING --session timeout--> DISCONNECTED          (from level 3 of the rules on)
- *           any --its disk is gone--> LOST, in maintenance DISCONNECTED
+ *           INITIALIZING --session timeout--> DISCONNECTED          (from feature level 3 on)
+ *           any --disk gone--> LOST, or DISCONNECTED in maintenance
  *  admin:   IN_USE --remove--> REMOVING --cancel--> IN_USE
- *           REMOVING --nothing left--> REMOVED (the row goes)
+ *           REMOVING --empty--> REMOVED (the row is deleted)
  * </pre>
  */
 public final class ChunkStates {
@@ -81,7 +81,10 @@ public final class ChunkStates {
         changed(command, chunk, wasEligible);
     }
 
-    /** Nothing is gained by waiting for a disk that is known to be gone, unless somebody has announced work on its node. */
+    /**
+     * Marks a chunk whose disk is gone as LOST without the usual delay. During maintenance it only becomes
+     * DISCONNECTED, unless it is already LOST.
+     */
     void diskGone(final CommandContext command, final int chunk) {
         final boolean isWaitedFor = (chunks.isolation(chunk) & ChunkTable.MAINTENANCE_BIT) != 0
                 && chunks.health(chunk) != Health.LOST.value();
@@ -115,7 +118,7 @@ public final class ChunkStates {
         changed(command, chunk, wasEligible);
     }
 
-    /** Takes a chunk that is about to go out of every count. */
+    /** Removes a chunk from all counts before it is deleted. */
     void forget(final int chunk) {
         count(chunks.health(chunk), -1);
         if (isSilent(chunks.health(chunk))) {
@@ -132,7 +135,7 @@ public final class ChunkStates {
         }
     }
 
-    /** The isolation that is shown: maintenance before sub-health. */
+    /** Converts isolation bits to the value shown to clients. MAINTENANCE takes precedence over SUBHEALTH. */
     public static Isolation isolationOf(final int bits) {
         if ((bits & ChunkTable.MAINTENANCE_BIT) != 0) {
             return Isolation.MAINTENANCE;
@@ -140,7 +143,7 @@ public final class ChunkStates {
         return bits == 0 ? Isolation.NONE : Isolation.SUBHEALTH;
     }
 
-    /** Recomputes the counts. */
+    /** Checks the cluster's counts of chunks by state. */
     public void verify() {
         final int[] counts = new int[Count.values().length];
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
@@ -185,7 +188,10 @@ public final class ChunkStates {
         }
     }
 
-    /** Who takes no new segments should own no leases either. */
+    /**
+     * Notifies extent managers that a chunk should give up its leases because it is ineligible, or may own leases
+     * again.
+     */
     private void hintLeases(final CommandContext command, final int chunk, final boolean isEligible) {
         leaseHint
                 .wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())

@@ -8,11 +8,14 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
 
 /**
- * Takes over what a keepalive says of its disk and link. Latency and temperature flicker: they are taken only when they have moved far, and once a period, so that
- * the keepalive can stay out of the log.
+ * Stores the disk and link measurements from keepalives. Latency and temperature fluctuate, so they trigger an update
+ * only after a large change and at most once per period. Most keepalives therefore need no log entry.
  */
 final class DiskFacts {
-    /** Well below the factor at which a disk counts as good again: a stale figure must not keep it ailing. */
+    /**
+     * The factor by which latency must change to be stored. It is well below the factor at which a disk recovers, so a
+     * stale value cannot keep it degraded.
+     */
     private static final double LATENCY_FACTOR = 1.5;
 
     private static final int KELVIN_STEP = 3;
@@ -25,7 +28,7 @@ final class DiskFacts {
         disks = tables.disks;
     }
 
-    /** Whether {@link #take} would change anything. */
+    /** Returns whether {@link #take} would change anything. */
     boolean areNews(final KeepAliveDecoder told, final int chunk) {
         if (cluster.level() < RulesLevel.V0_3) {
             return false;
@@ -40,10 +43,10 @@ final class DiskFacts {
         if (!areNews(told, chunk)) {
             return;
         }
-        // A daemon that tells nothing any more, as after a downgrade, has all its facts zero.
+        // If a daemon stops reporting measurements, for example after a downgrade, they are reset to zero.
         final boolean tells = tellsAny(told);
         final int errors = tells ? figure(told.diskMediaErrors()) : 0;
-        // Without a temperature or an error before, SMART may just have become readable: old errors are no news.
+        // With no earlier temperature or error, SMART may only now have become readable, so its errors may be old.
         final boolean wasRead = disks.get(chunk, Field.KELVIN) != 0 || disks.get(chunk, Field.MEDIA_ERRORS) != 0;
         final boolean isComparable = tells && wasRead && isSameName(told, chunk);
         final int more = errors - disks.get(chunk, Field.MEDIA_ERRORS);
@@ -54,7 +57,7 @@ final class DiskFacts {
             disks.set(chunk, Field.ERROR_PERIODS, DiskWatch.PERIODS_PER_DAY);
         }
         if (cluster.level() >= RulesLevel.V0_4 && tells && (told.diskWarnings() & DiskTable.IO_ERRORS) != 0) {
-            // It counts even if the next keepalive is clean before the period ends.
+            // The I/O error counts even if a clean keepalive arrives before the period ends.
             disks.set(
                     chunk, Field.UNREFUTED_WARNINGS, disks.get(chunk, Field.UNREFUTED_WARNINGS) | DiskTable.IO_ERRORS);
         }
@@ -74,7 +77,10 @@ final class DiskFacts {
         }
     }
 
-    /** One error that the disk takes back was a pending sector that could be read after all: only the errors before it count on. */
+    /**
+     * Undoes the penalty for a single media error if the count drops by one again, as when a pending sector proves
+     * readable. Earlier errors still count.
+     */
     private void trackSingleError(final int chunk, final int more) {
         final int periods = disks.get(chunk, Field.ERROR_PERIODS);
         final int before = disks.get(chunk, Field.PERIODS_BEFORE_ERROR) - 1;

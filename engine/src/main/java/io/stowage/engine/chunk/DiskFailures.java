@@ -6,8 +6,8 @@ import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.DiskTable.Field;
 
 /**
- * Which warnings of a disk mean that it fails, from feature level 4 on. A missing measurement refutes nothing: I/O errors count until a read has been timed
- * again, and a SMART verdict until SMART has been read again.
+ * Decides which of a disk's warnings mean that it is failing, from feature level 4 on. A missing measurement clears no
+ * warning: I/O errors count until a read latency is measured again, and a SMART failure until SMART is read again.
  */
 final class DiskFailures {
     static final int TEMPERATURE_WARNING = 2;
@@ -15,7 +15,7 @@ final class DiskFailures {
 
     private static final int RELIABILITY_WARNING = 4;
 
-    /** Up to this share of used spare blocks, the spare counts as full. */
+    /** Spare capacity counts as intact up to this share of used spare blocks. */
     private static final int FULL_SPARE_USED_PERCENT = 5;
 
     private final DiskTable disks;
@@ -24,7 +24,7 @@ final class DiskFailures {
         this.disks = disks;
     }
 
-    /** Ends a period, and returns the bits that count in it. */
+    /** Ends an evaluation period for the chunk, and returns the warning bits that indicate failure in it. */
     int endPeriod(final int chunk) {
         final int warnings = disks.get(chunk, Field.WARNINGS);
         final int unrefuted = disks.get(chunk, Field.UNREFUTED_WARNINGS);
@@ -32,7 +32,7 @@ final class DiskFailures {
         final int reported = warnings & ~(TEMPERATURE_WARNING | IO_ERRORS);
         final boolean hasSmart = hasSmart(chunk);
         final int smart = !hasSmart ? unrefuted & ~IO_ERRORS : isOnlyWorn(chunk, reported) ? 0 : reported;
-        // Of a daemon that reports no temperature, a clean reading cannot be told from none.
+        // If a daemon reports no temperature, a clean SMART reading is indistinguishable from a missing one.
         final boolean isSmartKept = !hasSmart || disks.get(chunk, Field.KELVIN) != 0;
         final int keptIo = disks.get(chunk, Field.LATENCY_MICROS) == 0 ? io : warnings & IO_ERRORS;
         disks.set(chunk, Field.UNREFUTED_WARNINGS, keptIo | (isSmartKept ? smart : 0));
@@ -52,7 +52,10 @@ final class DiskFailures {
                 != 0;
     }
 
-    /** Many NVMe models report degraded reliability as soon as their rated endurance is used. */
+    /**
+     * Returns whether the only warning is explained by wear. Many NVMe models report degraded reliability as soon as
+     * their rated endurance is used up.
+     */
     private boolean isOnlyWorn(final int chunk, final int warnings) {
         return warnings == RELIABILITY_WARNING
                 && disks.get(chunk, Field.WEAR_PERCENT) >= WORN_PERCENT

@@ -12,7 +12,8 @@ import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 
 /**
- * A daemon does not find its disk. It names its address and no id: if the disk was put into another node, and has registered there, this says nothing of it.
+ * Handles a daemon's report that its disk is missing. The command identifies the chunk by address rather than ID, so it
+ * does not affect a disk that has since registered on another node.
  */
 public final class DiskGoneCommand {
     private final NodeTable nodes;

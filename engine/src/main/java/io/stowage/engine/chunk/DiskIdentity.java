@@ -11,36 +11,41 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Who a registering disk is. One object for all registrations: {@link #identify} comes first, and the other methods speak of that disk.
+ * Decides which chunk a registering disk is. One instance is reused: call {@link #identify} first, and the other
+ * methods then refer to that disk.
  *
- * <p>A chunk is known by the id that its disk carries. Who tells none is known by address and port. So a disk that is found at another address is the same chunk, and
- * another disk at the same address is another one:
+ * <p>A chunk is identified by the ID stored on its disk, or by address and port if the daemon sends no ID. A disk that
+ * appears at a new address is thus the same chunk, and a new disk at an old address is a different one:
  *
  * <pre>
- *  the id that it tells    where it registers          what it is
- *  none                    free, or a chunk is there   a new chunk, or that one
- *  none, but would keep it one that has its id on disk a new chunk; the other one's disk is nobody knows where
- *  of a chunk              there, or free              that chunk, from now on there
- *  of a chunk              another one is there        that chunk; the other one's disk is nobody knows where
- *  of one that speaks      elsewhere                   refused: two disks carry one identity
- *  of a removed one        anywhere                    refused, unless it was registered there again and never heard from
- *  never given here        free, or a chunk is there   a chunk of that id: this state is older than it
+ *  ID sent                  address                     result
+ *  none                     free, or in use             a new chunk, or the chunk at that address
+ *  none, but will store it  used by a claimed chunk     a new chunk; the other chunk loses its address
+ *  a known chunk's          its own, or free            that chunk, now at this address
+ *  a known chunk's          used by another chunk       that chunk; the other chunk loses its address
+ *  a responsive chunk's     not its own                 refused: two disks have the same ID
+ *  a removed chunk's        any                         refused, unless the address was registered again and is unused
+ *  never assigned here      free, or in use             a new chunk with that ID: the state is older than the disk
  * </pre>
  *
- * A daemon that keeps the id on its disk {@linkplain Claim claims} the chunk. Up to level 2 of the rules address and port count alone, and an id is heeded after a start afresh only.
+ * A daemon that stores the ID on its disk {@linkplain Claim claims} the chunk. Up to feature level 2 only address and
+ * port count, and an ID is honoured only after {@code StartAfresh}.
  */
 final class DiskIdentity {
-    /** What a disk turns out to be. */
+    /** The result of identifying a disk. */
     enum Verdict {
-        /** No chunk of this state. */
+        /** The disk is not a known chunk. */
         NEW,
-        /** The {@link DiskIdentity#chunk}, at this address or from another. */
+        /** The disk is {@link DiskIdentity#chunk}, possibly at a new address. */
         KNOWN,
-        /** A chunk that was removed. */
+        /** The disk belongs to a chunk that was removed. */
         REMOVED,
-        /** A clone that started in the same millisecond: their keepalives could not be told apart. It has to take another incarnation. */
+        /**
+         * A clone with the same incarnation, having started in the same millisecond. It must pick another, or the two
+         * disks' keepalives would be indistinguishable.
+         */
         SAME_INCARNATION,
-        /** A second disk with the id of a chunk that speaks elsewhere. */
+        /** The disk has the ID of a chunk that is responsive at another address. */
         SECOND_DISK
     }
 
@@ -59,10 +64,10 @@ final class DiskIdentity {
     }
 
     /**
-     * Judges a registration, and changes no table.
+     * Identifies the registering disk, without changing any table.
      *
-     * @param there     row of the chunk at its address, or {@link RowTable#NONE}.
-     * @param wouldKeep whether the sender says that it keeps the id on its disk.
+     * @param there the row of the chunk at the disk's address, or {@link RowTable#NONE}.
+     * @param wouldKeep whether the sender states that it stores the ID on its disk.
      */
     Verdict identify(final CommandContext command, final int there, final boolean wouldKeep) {
         final boolean idsCount = cluster.level() >= RulesLevel.V0_3;
@@ -82,12 +87,15 @@ final class DiskIdentity {
         return isHeld(known) ? Verdict.SECOND_DISK : Verdict.KNOWN;
     }
 
-    /** Row of the chunk that a {@link Verdict#KNOWN} disk is. */
+    /** Returns the chunk row of a {@link Verdict#KNOWN} disk. */
     int chunk() {
         return known;
     }
 
-    /** An operator's word does not speak for a daemon: where it moves a chunk that was claimed, the daemon has to confirm it. */
+    /**
+     * Records which daemon may send the chunk's keepalives. An operator cannot claim for a daemon: if an operator moves
+     * a claimed chunk, the daemon must register again.
+     */
     void claim(final CommandContext command, final int chunk, final boolean isMoved) {
         if (command.header().role() == Role.CHUNK) {
             chunks.claim(chunk, keepsId ? Claim.of(command.header().incarnation()) : Claim.ANYBODY);
@@ -96,7 +104,10 @@ final class DiskIdentity {
         }
     }
 
-    /** A chunk keeps its id over a state that was started afresh, or is older than it, for extent managers know it by that. */
+    /**
+     * Returns the ID for a new chunk. A disk keeps its previous ID after the state was reset or restored, because
+     * extent managers refer to it by that ID.
+     */
     int newId(final CommandContext command) {
         final int had = (int) command.header().sender();
         final boolean isHeeded = cluster.isFromBefore(had) || (had != NO_ID && cluster.level() >= RulesLevel.V0_3);
@@ -110,7 +121,7 @@ final class DiskIdentity {
         return next;
     }
 
-    /** Whether a disk that tells no id, or that of no chunk, is the chunk at its address. */
+    /** Returns whether a disk that sends no ID, or an unknown one, is the chunk registered at its address. */
     private boolean isTheOneThere(final CommandContext command, final int had, final int there) {
         if (there == RowTable.NONE) {
             return false;
@@ -118,12 +129,15 @@ final class DiskIdentity {
         if (had != NO_ID) {
             return cluster.isRemovedChunkId(had) && (isVacant(there) || isRepeated(command, there));
         }
-        // A daemon that has kept no id so far begins to: its disk cannot be told from a new one.
+        // If a daemon only now starts storing its ID, its disk is indistinguishable from a new one.
         final boolean isKnownByAddress = chunks.claim(there) == Claim.ANYBODY && !isNeverHeard(there);
         return !keepsId || isKnownByAddress || isVacant(there) || isRepeated(command, there);
     }
 
-    /** An operator registered the place, and no disk has taken it. Of an id from before this state, that is not known. */
+    /**
+     * Returns whether the chunk was registered in advance and no disk has used it yet. That is unknown, and so false,
+     * for an ID that this state did not assign.
+     */
     private boolean isVacant(final int chunk) {
         return chunks.claim(chunk) == Claim.ANYBODY
                 && isNeverHeard(chunk)
@@ -131,13 +145,19 @@ final class DiskIdentity {
                 && cluster.hasGivenChunkId(chunks.id(chunk));
     }
 
-    /** The process that was given this chunk asks again, or its request comes late, over a session that it has left. */
+    /**
+     * Returns whether this is a retry by the process that claimed the chunk, or its delayed request from an older
+     * session.
+     */
     private boolean isRepeated(final CommandContext command, final int chunk) {
         return hasClaimed(command, chunk)
                 && (isNeverHeard(chunk) || command.sessionId() < accounting.measuredOver(chunk));
     }
 
-    /** Whether a chunk stays where it is. One that was never heard may go to a claim: that shuts out whoever registered it before. */
+    /**
+     * Returns whether the chunk may not move to another address. One that never sent a keepalive may move to a claiming
+     * daemon, because the claim fences the earlier registrant.
+     */
     private boolean isHeld(final int chunk) {
         return chunks.isPresent(chunk) && !(isNeverHeard(chunk) && keepsId);
     }

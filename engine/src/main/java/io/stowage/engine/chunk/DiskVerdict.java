@@ -12,19 +12,21 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
 
 /**
- * The score that one chunk deserves, period after period.
+ * Computes a chunk's health score at the end of each period, before the budget of {@link DiskWatch} is applied.
  *
  * <pre>
- *  the disk says that it fails                        0
- *  4 times as slow as its like, or more               100 / that factor; 0 after ten minutes at 16 times
- *  a link with less than half of its best speed       its share of that speed
+ *  the disk reports that it is failing                0
+ *  at least 4 times as slow as its peers              100 / that factor; 0 after ten minutes at 16 times
+ *  link below half of its best speed                  its percentage of that speed
  *  new media errors, too hot, or worn out             50
  * </pre>
  *
- * The worst counts, after three bad periods in a row. The score is whole again after a good minute, twice as long after each recovery within a day. A disk between 2 and 4
- * times as slow is neither good nor bad: it keeps its score, and the good time that it has gathered.
+ * The lowest score applies after three consecutive bad periods. It returns to 100 after one good minute; that time
+ * doubles with each recovery within a day. A disk that is 2 to 4 times as slow is neither good nor bad: it keeps its
+ * score and its accumulated good time.
  *
- * <p>From feature level 4 on, I/O errors give 0 at once ({@link DiskFailures}), and a score rises only on evidence, also to that of a milder ailment.
+ * <p>From feature level 4 on, I/O errors give 0 at once ({@link DiskFailures}), and any rise of the score, even to that
+ * of a milder fault, requires measurements that support it.
  */
 final class DiskVerdict {
     static final int DOUBTFUL = 50;
@@ -49,7 +51,10 @@ final class DiskVerdict {
         failures = new DiskFailures(disks);
     }
 
-    /** A period has ended; the latency of its like is 0 where it is not known. */
+    /**
+     * Updates a chunk's score at the end of a period. {@code peersMicros} is the latency of comparable disks, or 0 if
+     * unknown.
+     */
     void judge(final int chunk, final int peersMicros) {
         final long micros = disks.get(chunk, Field.LATENCY_MICROS);
         final long factor = peersMicros == 0 ? 0 : micros / peersMicros;
@@ -80,7 +85,7 @@ final class DiskVerdict {
         }
     }
 
-    /** Whether the ailment that set the score was not found in this period, nor one as bad. */
+    /** Returns whether this period showed neither the fault that set the score, nor one as severe. */
     private boolean isMilder(final int chunk) {
         return ailment.value() != disks.get(chunk, Field.AILMENT)
                 && SOUND - score < disks.get(chunk, Field.DESERVED_PENALTY);
@@ -89,14 +94,17 @@ final class DiskVerdict {
     private void relent(final int chunk, final long factor) {
         final int former = disks.get(chunk, Field.AILMENT);
         if (former == Ailment.MEDIA_ERRORS.value()) {
-            // Their day is over, or the disk has taken the error back.
+            // The media errors are a day old, or the disk has retracted the error.
             acquit(chunk);
         } else if (ailment == Ailment.SLOW || (factor < GOOD_FACTOR && !mayBeSlow(chunk, former))) {
             recover(chunk, true);
         }
     }
 
-    /** Where no peers are as busy, as while a disk is being emptied, their last known latency stands in. */
+    /**
+     * Returns whether the disk may still be slow. It uses the peers' last known latency, because there may be no
+     * equally busy peers, for example while the disk is being emptied.
+     */
     private boolean mayBeSlow(final int chunk, final int former) {
         final long micros = disks.get(chunk, Field.LATENCY_MICROS);
         final long peersMicros = disks.get(chunk, Field.LAST_PEERS_MICROS);
@@ -106,7 +114,7 @@ final class DiskVerdict {
         return micros >= GOOD_FACTOR * peersMicros && disks.get(chunk, Field.DESERVED_PENALTY) > SOUND - DOUBTFUL;
     }
 
-    /** Nothing is held against a chunk any more. */
+    /** Resets the chunk to a full score with no fault. */
     void acquit(final int chunk) {
         disks.set(chunk, Field.BAD_PERIODS, 0);
         disks.set(chunk, Field.SEVERE_PERIODS, 0);
@@ -157,7 +165,7 @@ final class DiskVerdict {
         disks.set(chunk, Field.DESERVED_PENALTY, SOUND - itsScore);
     }
 
-    /** Periods in a row in which something held, this one included. */
+    /** Increments a counter of consecutive periods if the condition holds, or else resets it. Returns the new count. */
     private int count(final int chunk, final Field periods, final boolean holds) {
         final int count = holds ? Math.min(DiskWatch.PERIODS_PER_DAY, disks.get(chunk, periods) + 1) : 0;
         disks.set(chunk, periods, count);

@@ -16,10 +16,12 @@ import io.stowage.engine.state.Tables;
 import java.util.Arrays;
 
 /**
- * Keeps the health score of each chunk: {@link DiskVerdict} says what it deserves, and a budget how many get that. A common cause, such as a heat wave or an ageing fleet,
- * would else move the load to the few that are left. The worst come first; of equals, those that have a lowered score already, so that nobody takes turns.
+ * Maintains each chunk's health score. {@link DiskVerdict} computes the scores, and a budget limits how many are
+ * actually lowered. Otherwise a common cause, such as a heat wave or an ageing fleet, would shift all load to a few
+ * disks. The worst disks come first; ties go to those already lowered, to avoid flapping.
  *
- * <p>From feature level 4 on only worn and hot disks can be left without a place. All others get their score, and the planner limits how many are emptied.
+ * <p>From feature level 4 on, the budget holds back only worn and hot disks. All others get their score, and the
+ * planner limits how many are emptied.
  */
 public final class DiskWatch {
     private static final int PERIOD_MS = 10_000;
@@ -28,7 +30,7 @@ public final class DiskWatch {
 
     private static final int RANKS = 6;
 
-    /** The first rank of the mildest ailments. */
+    /** The first rank of the mildest faults, which often have a common cause. */
     private static final int COMMON_CAUSE_RANK = 4;
 
     private final ClusterTable cluster;
@@ -40,7 +42,7 @@ public final class DiskWatch {
     private final LikeDisks like;
     private final DiskVerdict verdict;
 
-    /** By rank: first how many deserve a lower score, then how many still get it. */
+    /** Indexed by rank: first the number of chunks with a fault, then how many of them the budget still covers. */
     private final int[] places = new int[RANKS];
 
     public DiskWatch(final Tables tables, final CandidateIndex candidates) {
@@ -54,7 +56,7 @@ public final class DiskWatch {
         verdict = new DiskVerdict(tables);
     }
 
-    /** A tick, from level 3 of the rules on; at the end of each period the chunks are judged. */
+    /** Evaluates all disks when a period ends. Called on each tick from feature level 3 on. */
     public void onTick(final long nowMs, final long lastMs) {
         if (disks.highWater() > 0 && nowMs / PERIOD_MS != lastMs / PERIOD_MS) {
             compare();
@@ -75,7 +77,10 @@ public final class DiskWatch {
         like.close();
     }
 
-    /** A silent chunk keeps its score, for it tells nothing new. A lost one takes no place in the budget. */
+    /**
+     * Computes the scores of responsive chunks. A disconnected chunk keeps its score; a lost one is reset, so that it
+     * does not use the budget.
+     */
     private void judge() {
         Arrays.fill(places, 0);
         for (int chunk = 0; chunk < disks.highWater(); chunk++) {
@@ -91,7 +96,7 @@ public final class DiskWatch {
         }
     }
 
-    /** Whether any place was given. */
+    /** Divides the budget among the ranks, worst first. Returns whether any score may be lowered. */
     private boolean shareBudget() {
         final long budget = DiskTable.budget(config, chunks.count());
         final int exemptRanks = budget > 0 && cluster.level() >= RulesLevel.V0_4 ? COMMON_CAUSE_RANK : 0;

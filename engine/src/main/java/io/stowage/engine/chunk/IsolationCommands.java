@@ -18,7 +18,9 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** Maintenance of nodes, sub-health of chunks by hand, and the operator's word that a silent chunk is lost. */
+/**
+ * Handles the commands that set a node's maintenance, isolate a chunk manually, or declare an unresponsive chunk lost.
+ */
 public final class IsolationCommands {
     private final ClusterTable cluster;
     private final ChunkTable chunks;
@@ -96,7 +98,7 @@ public final class IsolationCommands {
         states.isolation(command, chunk, on ? bits | bit : bits & ~bit);
     }
 
-    /** Takes an operator's word that a DISCONNECTED chunk is lost. */
+    /** Marks a DISCONNECTED chunk as LOST at an operator's request. */
     public void declareLost(final CommandContext command) {
         declareLost.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = chunks.findById((int) declareLost.chunk());

@@ -27,9 +27,12 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 
-/** A chunk is alive: takes over what it measured, and answers with the fence. Checked whole before anything changes. */
+/**
+ * Handles a chunk's keepalive: stores its measurements and replies with a fence. The whole message is validated before
+ * anything changes.
+ */
 public final class KeepAliveCommand {
-    /** Packets lost of a thousand, from which on a path is poor. */
+    /** The packet loss at or above which a network path counts as degraded. */
     private static final int POOR_PER_MILLE = 100;
 
     private static final long UNREACHABLE = KeepAliveDecoder.PeersDecoder.roundTripMicrosMaxValue();
@@ -78,10 +81,10 @@ public final class KeepAliveCommand {
             replies.send(
                     command, ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, chunks.incarnation(chunk), incarnation);
         } else if (chunks.port(chunk) == ChunkPlaces.NOWHERE || !Claim.admits(chunks.claim(chunk), incarnation)) {
-            // Where its disk is, is not known: every client registers upon this answer, and so tells.
+            // The disk's location is unconfirmed. This reply makes every client register again, which confirms it.
             replies.send(command, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, keepAlive.chunk());
         } else if (isSuperseded(command, chunk)) {
-            // A measurement that was overtaken would count too little.
+            // An outdated measurement from an older session could understate the usage.
             replies.send(
                     command,
                     ResultCode.FENCED,
@@ -148,7 +151,10 @@ public final class KeepAliveCommand {
         return true;
     }
 
-    /** Takes over what is told; returns the raw capacity that the licence does not cover, and so is not taken. */
+    /**
+     * Stores the keepalive's values. Returns the raw bytes by which the chunk's growth would exceed the licence; if not
+     * 0, the growth is ignored.
+     */
     private long apply(final CommandContext command, final int chunk) {
         final long unlicensed = growRawCapacity(command, chunk);
         if (unlicensed == 0) {
@@ -215,7 +221,7 @@ public final class KeepAliveCommand {
         return cluster.level() >= RulesLevel.V0_4 && message.loadMeasured() == BooleanType.TRUE;
     }
 
-    /** What a keepalive says of the network replaces what its node said before, if its chunk speaks for the node. */
+    /** Replaces the node's list of degraded paths with the one in the keepalive, if this chunk is the node's prober. */
     private void listen(final CommandContext command, final int chunk) {
         final int node = chunks.node(chunk);
         if (paths.speaker(node) != chunk) {
@@ -244,7 +250,10 @@ public final class KeepAliveCommand {
         }
     }
 
-    /** A chunk that turns out larger than it was registered with counts with what it has, as far as it is licensed. */
+    /**
+     * Raises the chunk's raw capacity to the reported total if the licence allows it. Returns 0, or the bytes by which
+     * the licence would be exceeded.
+     */
     private long growRawCapacity(final CommandContext command, final int chunk) {
         wrap(command);
         long told = 0;
@@ -265,7 +274,7 @@ public final class KeepAliveCommand {
         return 0;
     }
 
-    /** Answers a keepalive that is no entry of the log. */
+    /** Replies to a keepalive that is not written to the log. */
     void acknowledge(final CommandContext command, final int chunk, final long fence) {
         reply(command, chunk, 0, fence);
     }

@@ -7,28 +7,32 @@ import io.stowage.engine.state.Tables;
 import java.util.Arrays;
 
 /**
- * How fast a disk should be: as the others of its model that do at least as much work. So a disk is not blamed for its queue, and the busiest few are not judged at all.
- * Their mean is geometric, so that a second slow disk hardly hides the first. Allocates nothing.
+ * Computes the latency expected of a disk: the mean of the other disks of its model that are at least as busy. Queueing
+ * delay thus does not count against a disk, and the busiest few have no baseline. The mean is geometric, so a second
+ * slow disk barely masks the first. This class does not allocate.
  */
 final class LikeDisks {
-    /** Below this, a reading says more of the processor than of the disk. */
+    /** Latencies are raised to this floor, because lower ones reflect the CPU more than the disk. */
     private static final int FLOOR_MICROS = 250;
 
     private static final int LEAST_PEERS = 3;
 
-    /** Disks of further models are not compared. */
+    /** The maximum number of disk models. Disks of any further model get no baseline. */
     private static final int MODELS = 128;
 
-    /** Work counts requests a second, and so many bytes as one more: about what a disk transfers in the time of a request. */
+    /**
+     * Workload is measured in requests per second, and this many transferred bytes count as one more request, since
+     * they take about as long.
+     */
     private static final long BYTES_PER_REQUEST = 128 << 10;
 
-    /** Up to so much work, a disk counts as idle. */
+    /** The workload, in requests per second, up to which a disk counts as idle. */
     private static final long IDLE_WORK = 16;
 
-    /** Steps of work, two for each doubling. */
+    /** The number of workload buckets; there are two per doubling. */
     private static final int LOADS = 32;
 
-    /** Logarithms are whole numbers of sixteenths. */
+    /** Logarithms are fixed-point numbers with this many fractional bits. */
     private static final int FRACTION_BITS = 4;
 
     private static final int ONE = 1 << FRACTION_BITS;
@@ -37,7 +41,7 @@ final class LikeDisks {
     private final DiskTable disks;
     private final int[] models = new int[MODELS];
 
-    // By model and step of work; once closed, of that step and all above it.
+    // Indexed by model and workload bucket. Once all disks are added, each cell also includes the busier buckets.
     private final int[] counts = new int[MODELS * LOADS];
     private final int[] logSums = new int[MODELS * LOADS];
 
@@ -48,7 +52,7 @@ final class LikeDisks {
         disks = tables.disks;
     }
 
-    /** A latency as it is compared; 0 stays "not measured". */
+    /** Raises a latency to {@link #FLOOR_MICROS}. The value 0 means "not measured" and is kept. */
     static int counted(final int micros) {
         return micros == 0 ? 0 : Math.max(micros, FLOOR_MICROS);
     }
@@ -67,7 +71,7 @@ final class LikeDisks {
         }
     }
 
-    /** All were added. */
+    /** Accumulates the buckets after all disks have been added. */
     void close() {
         for (int cell = modelCount * LOADS - 1; cell > 0; cell--) {
             if (cell % LOADS != 0) {
@@ -77,7 +81,7 @@ final class LikeDisks {
         }
     }
 
-    /** The latency of the like of a chunk that was added, microseconds; 0: they are too few. */
+    /** Returns the mean latency of an added chunk's peers, or 0 if there are too few. */
     int peersMicros(final int chunk) {
         final int cell = cellOf(chunk);
         if (cell < 0 || counts[cell] <= LEAST_PEERS) {
@@ -117,7 +121,10 @@ final class LikeDisks {
         return log(counted(disks.get(chunk, Field.LATENCY_MICROS)));
     }
 
-    /** To the base 2, straight between the powers of two, of a value of at least {@link #ONE}. */
+    /**
+     * Returns the fixed-point base-2 logarithm, interpolated linearly between powers of two. The value must be at least
+     * {@link #ONE}.
+     */
     private static int log(final long value) {
         final int whole = Long.SIZE - 1 - Long.numberOfLeadingZeros(value);
         return whole * ONE + (int) (value >> (whole - FRACTION_BITS)) - ONE;

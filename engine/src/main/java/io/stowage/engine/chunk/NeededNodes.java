@@ -10,11 +10,12 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Which nodes may not be missing from placement. A node is needed where, without it, the widest extents of a pool would find fewer nodes, bricks, racks or zones than they
- * have segments, and fewer than with it. A slow node is better than writes that are refused, or two copies in one rack.
+ * Finds the nodes that must not be isolated because placement needs them. A node is needed if isolating it would reduce
+ * a pool's usable nodes, bricks, racks or zones to fewer than its widest extents have segments. A slow node is better
+ * than refused writes, or two replicas in one rack.
  */
 final class NeededNodes {
-    /** Where a pool has no extents yet. */
+    /** The width assumed for a pool that has no extents yet. */
     private static final int USUAL_WIDTH = 3;
 
     private static final int TIERS = 2;
@@ -34,7 +35,7 @@ final class NeededNodes {
         widths = tables.extentWidths;
     }
 
-    /** Whether a node is needed, be it isolated for its network now or not. */
+    /** Returns whether placement needs the node, whether or not it is currently isolated for its network. */
     boolean isNeeded(final int node) {
         for (int chunk = nodes.firstChunk(node); chunk != RowTable.NONE; chunk = chunks.nextOnNode(chunk)) {
             for (int tier = 0; tier < TIERS; tier++) {
@@ -57,7 +58,7 @@ final class NeededNodes {
         return false;
     }
 
-    /** Whether another node of its place takes segments, or enough other places do. */
+    /** Returns whether another node in the same domain is eligible, or at least {@code widest} other domains are. */
     private boolean hasSubstitute(final int node, final int pool, final int tier, final int level, final int widest) {
         int count = 0;
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
@@ -86,7 +87,7 @@ final class NeededNodes {
     private int placeOf(final int node, final int level) {
         return switch (level) {
             case NODE -> node;
-            // A node without a brick is one of its own.
+            // A node without a brick counts as its own brick.
             case BRICK -> nodes.brick(node) == RowTable.NONE ? ~node : nodes.brick(node);
             case RACK -> nodes.rack(node);
             default -> nodes.zone(node);

@@ -15,12 +15,17 @@ import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Which nodes have a poor network, by what those say that probe them: their chunks are isolated, and come back by themselves.
+ * Isolates the chunks of nodes whose network is degraded according to their peers' probes, and ends the isolation when
+ * they recover.
  *
- * <p>Whoever complains of many counts little, for it may be poor itself. A node is bad if more than half of what counts complains of it, or it complains of its own link; it is
- * isolated after three bad periods in a row, and returns after some time with hardly a complaint, which is longer each time. Where most nodes of a rack are bad at once, it is
- * their uplink: they are not isolated, but nothing is copied through it. Where more nodes are bad than may be isolated, it is the network, and nobody is.
- * From level 3 of the rules on, half of a rack is isolated at most, and no node that is {@link NeededNodes needed}: one that becomes so returns at once.
+ * <p>A prober that reports many bad paths gets less weight, because its own network may be at fault. A node is bad if a
+ * weighted majority of its probers report it, or if it reports its own link. It is isolated after three consecutive bad
+ * periods, and returns after a time with almost no reports, which grows with each isolation.
+ *
+ * <p>If most nodes of a rack are bad at once, the uplink is assumed faulty: they are not isolated, but copies avoid it.
+ * If more nodes are bad than may be isolated, the whole network is assumed faulty and no further node is isolated. From
+ * feature level 3 on, at most half of a rack is isolated, and never a {@link NeededNodes needed} node; one that becomes
+ * needed returns at once.
  */
 public final class NetworkWatch {
     private static final long PERIOD_MS = 10_000;
@@ -30,7 +35,7 @@ public final class NetworkWatch {
     private static final double BAD_SHARE = 0.5;
     private static final double GOOD_SHARE = 0.2;
 
-    /** Of those who probe a node so many must be credible, for their word to count. */
+    /** The minimum mean weight of a node's probers for their reports to count. */
     private static final double CREDIBLE_SHARE = 0.25;
 
     private static final int MILLION = 1_000_000;
@@ -69,7 +74,7 @@ public final class NetworkWatch {
         knownInRack = new int[tables.domains.capacity()];
     }
 
-    /** A tick; at the end of each period the nodes are judged. */
+    /** Evaluates all nodes if a period has ended since the previous tick. */
     void onTick(final CommandContext command, final long lastMs) {
         if (health.highWater() > 0 && command.timestampMs() / PERIOD_MS != lastMs / PERIOD_MS) {
             judge(command);
@@ -127,7 +132,10 @@ public final class NetworkWatch {
         return cluster.level() >= RulesLevel.V0_3 && needed.isNeeded(node);
     }
 
-    /** Nodes that go bad one after the other are never taken for an uplink, and would take the whole rack. */
+    /**
+     * Returns whether half of the rack is already isolated. Nodes that degrade one by one do not look like an uplink
+     * fault, so the whole rack could otherwise be isolated.
+     */
     private boolean isRackAtItsLimit(final int rack) {
         int isolated = 0;
         for (int node = 0; node < nodes.highWater(); node++) {
@@ -136,7 +144,7 @@ public final class NetworkWatch {
         return cluster.level() >= RulesLevel.V0_3 && isolated >= Math.max(1, knownInRack[rack] / 2);
     }
 
-    /** Sums what counts of those who probe a node, and of these who complain of it. */
+    /** Sums, for each node, the weights of its probers and of those that report a degraded path to it. */
     private void listen(final long activeMs) {
         rings.prepare();
         for (int node = 0; node < nodes.highWater(); node++) {
@@ -159,7 +167,7 @@ public final class NetworkWatch {
                 peers += answers(peer) ? 1 : 0;
                 bad += answers(peer) && health.complainsOf(node, peer) ? 1 : 0;
             }
-            // Whoever complains of one alone may be right, however few there are.
+            // A prober that reports only one bad path keeps its full weight, however few peers it has.
             final double weight = bad <= 1 ? 1 : Math.max(0, 1 - 2.0 * bad / peers);
             for (int i = 0; i < NodeHealthTable.PEERS; i++) {
                 final int peer = rings.peer(node, i);
@@ -176,7 +184,9 @@ public final class NetworkWatch {
         return peer != RowTable.NONE && health.speaker(peer) != RowTable.NONE;
     }
 
-    /** Whether anybody could hear a node, and it them: what is silent is no matter of its network alone. */
+    /**
+     * Returns whether the node has a responsive chunk. Completely unresponsive nodes are not treated as network faults.
+     */
     private boolean isKnown(final int node) {
         return nodes.isUsed(node) && nodes.chunks(node) > nodes.silentChunks(node);
     }
@@ -186,7 +196,10 @@ public final class NetworkWatch {
         return health.goodPeriods(node) >= GOOD_PERIODS << doublings;
     }
 
-    /** Most nodes of a rack at once are no accident of each. Gives how many candidates are left. */
+    /**
+     * Marks racks in which most nodes are bad as having a faulty uplink, and drops their nodes from the candidates.
+     * Returns the number of candidates left.
+     */
     private int leaveUplinksOut(final int found) {
         for (int node = 0; node < nodes.highWater(); node++) {
             final boolean isUplink = isKnown(node)
@@ -203,7 +216,10 @@ public final class NetworkWatch {
         return left;
     }
 
-    /** Gives 0, for a node that is isolated no more. */
+    /**
+     * Sets or clears a node's network isolation. Always returns 0, which is what a released node adds to the count of
+     * isolated ones.
+     */
     private int isolate(final CommandContext command, final int node, final boolean on) {
         health.isolated(node, on);
         health.isolations(node, health.isolations(node) + (on ? 1 : 0));

@@ -17,7 +17,11 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** Tells nodes whom they are to probe: others that do the same. The chunk that asks speaks for its node from then on, and answers probes, until it starts anew without asking. */
+/**
+ * Handles {@code FindPeers}, which gives a node the other probing nodes that it should probe. The requesting chunk
+ * becomes its node's <i>prober</i>: it reports path quality and answers probes, until it restarts without repeating the
+ * request.
+ */
 public final class PeerCommands {
     private final ClusterTable cluster;
     private final ChunkTable chunks;
@@ -37,7 +41,7 @@ public final class PeerCommands {
         this.replies = replies;
     }
 
-    /** Names the peers of a chunk's node. */
+    /** Replies with the peers that the chunk's node should probe. */
     public void find(final CommandContext command) {
         find.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int chunk = chunks.findById((int) find.chunk());

@@ -15,9 +15,9 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Keepalives that change nothing but the time at which their chunk was heard. They are answered without an entry of their own: an entry now and then tells of all chunks
- * that were heard since the one before. Their answers carry the fence of the last keepalive that is in the log, which covers as much: nothing has become
- * live there that waits to be measured.
+ * Answers keepalives that would only update a chunk's last-seen time, without a log entry for each. A periodic
+ * {@code ChunksHeard} entry lists their chunks instead. The reply repeats the fence of the last logged keepalive, which
+ * suffices because no thin data on the chunk awaits measurement.
  */
 public final class QuietKeepAlive {
     private final ClusterTable cluster;
@@ -39,10 +39,10 @@ public final class QuietKeepAlive {
     }
 
     /**
-     * Answers a keepalive that changes nothing. Changes nothing itself.
+     * Answers a keepalive if it reports nothing new. Changes no state.
      *
      * @param command a well-formed {@code KeepAlive} for this cluster.
-     * @return row of the chunk that was heard, or {@link RowTable#NONE}: nothing was answered, the keepalive belongs into the log.
+     * @return the chunk's row, or {@link RowTable#NONE} if the keepalive was not answered and must be logged.
      */
     public int answer(final CommandContext command) {
         keepAlive.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
@@ -103,18 +103,17 @@ public final class QuietKeepAlive {
         return offered == chunks.tiers(chunk) && areComplaintsLikeBefore(chunk);
     }
 
-    /** Only where there were none, and are none: for the time of a complaint counts. */
+    /**
+     * Returns whether there are no path reports, either stored or in this keepalive. Even a repeated report must be
+     * logged, because its time matters.
+     */
     private boolean areComplaintsLikeBefore(final int chunk) {
         final int node = chunks.node(chunk);
         return keepAlive.peers().count() == 0
                 && (paths.speaker(node) != chunk || (paths.complaints(node) == 0 && !paths.complainsOfItself(node)));
     }
 
-    /**
-     * Chunks were heard since the entry like this before.
-     *
-     * @param command a {@code ChunksHeard}.
-     */
+    /** Applies a {@code ChunksHeard} entry, which updates the last-seen time of each listed chunk. */
     public void heard(final CommandContext command) {
         heard.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         int first = 0;

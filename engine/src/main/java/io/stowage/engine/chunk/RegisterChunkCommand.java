@@ -22,7 +22,10 @@ import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.topology.Topology;
 
-/** Registration of chunks: idempotent; an unknown node is created on the way. {@link DiskIdentity} says which chunk a disk is. */
+/**
+ * Handles chunk registration, which is idempotent and creates the node if it is unknown. {@link DiskIdentity} decides
+ * which chunk a disk is.
+ */
 public final class RegisterChunkCommand {
     private static final int DEFAULT_POOL_ROW = 0;
 
@@ -57,7 +60,7 @@ public final class RegisterChunkCommand {
         this.replies = replies;
     }
 
-    /** Makes a chunk known. */
+    /** Registers a new chunk, or updates a known one. */
     public void registerChunk(final CommandContext command) {
         registerChunk.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long ipHigh = registerChunk.ip().high();
@@ -104,7 +107,7 @@ public final class RegisterChunkCommand {
         }
     }
 
-    /** A known chunk may have moved or grown, but stays in its pool. */
+    /** Registers a known chunk again. It may have moved or grown, but cannot change its pool. */
     private void update(final CommandContext command, final int knownNode, final int there, final int pool) {
         final int chunk = identity.chunk();
         final long growth = registerChunk.rawCapacityBytes() - chunks.rawCapacityBytes(chunk);

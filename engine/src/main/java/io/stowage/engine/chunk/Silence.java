@@ -13,7 +13,8 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * What a chunk's silence is put down to. Times are those of the clock without pauses, the one by which silence is measured.
+ * Decides whether maintenance or a mass failure postpones declaring an unresponsive chunk LOST, and until when. It uses
+ * active time, which is log time without Stowage's own pauses.
  */
 public final class Silence {
     private static final long SHARE_OF_ALL = 1_000_000;
@@ -23,7 +24,7 @@ public final class Silence {
     private final ChunkTable chunks;
     private final NodeTable nodes;
 
-    /** Chunks whose silence was announced: they are no part of a failure. */
+    /** The number of DISCONNECTED chunks in maintenance. They do not count towards a mass failure. */
     private int planned;
 
     private boolean areSeveralNodesSilent;
@@ -35,7 +36,7 @@ public final class Silence {
         nodes = tables.nodes;
     }
 
-    /** Looks at who is silent now: once before {@link #hold} is asked for any number of chunks. */
+    /** Counts the chunks that are unresponsive now. Call it once before a series of calls to {@link #hold}. */
     public void survey() {
         planned = 0;
         areSeveralNodesSilent = false;
@@ -57,9 +58,8 @@ public final class Silence {
     }
 
     /**
-     * What keeps a silent chunk from being taken for lost.
-     *
-     * @return {@link SilenceHold#NONE} where its delay runs.
+     * Returns why an unresponsive chunk may not become LOST yet, or {@link SilenceHold#NONE} if its recovery delay is
+     * running.
      */
     public SilenceHold hold(final int chunk, final long activeMs) {
         final boolean isForgiving = cluster.level() >= RulesLevel.V0_2;
@@ -72,10 +72,10 @@ public final class Silence {
     }
 
     /**
-     * When a silent chunk becomes LOST if it stays silent and nothing else changes.
+     * Returns the log time at which an unresponsive chunk becomes LOST if nothing changes, or 0 if there is no
+     * deadline.
      *
-     * @param pausedMs what the log's clock is ahead of the one without pauses.
-     * @return ms of the log's clock; 0: not by itself.
+     * @param pausedMs log time minus active time.
      */
     public long lostAtMs(final int chunk, final SilenceHold hold, final long pausedMs) {
         final long delayMs = config.value(Setting.RECOVER_DELAY_MS);
@@ -96,7 +96,10 @@ public final class Silence {
         return (chunks.isolation(chunk) & ChunkTable.MAINTENANCE_BIT) != 0;
     }
 
-    /** Whether so much is silent that it is the network or the power. One node never is, however large; below level 3, one chunk. */
+    /**
+     * Returns whether so many chunks are unresponsive that a network or power outage is likely. A single node never
+     * qualifies, however large; below feature level 3, a single chunk never does.
+     */
     private boolean isMassFailure(final int node) {
         final long silent = (long) cluster.count(Count.DISCONNECTED) - planned;
         final boolean isBeyondShare =

@@ -13,15 +13,16 @@ import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 
 /**
- * What ticks do to silent chunks, and to nodes whose maintenance has ended.
+ * Marks unresponsive chunks DISCONNECTED and later LOST, and ends expired maintenance, on each tick.
  *
- * <p>Silence is measured on a clock without Stowage's own pauses, which never jumps: a gap between ticks, and what the log's clock was set
- * forward or back, is added to {@code pausedMs}, and nobody is blamed for it. Where too large a share of the cluster is silent at once, on more than one node,
- * that is an event of the network or of power: they are DISCONNECTED, and do not become LOST before it is over or has lasted for a configured time. Nor does what is silent
- * in maintenance. Each gets its own full delay afterwards.
+ * <p>Timeouts use <i>active time</i>, which never jumps: gaps between ticks and steps of the log's clock are added to
+ * {@code pausedMs} and do not count against any client. If too large a share of the chunks is unresponsive, on more
+ * than one node, a network or power outage is assumed. They then stay DISCONNECTED until it ends or exceeds a
+ * configured time. Chunks in maintenance do not become LOST either. In both cases, the full recovery delay starts
+ * afterwards.
  */
 public final class SilenceWatch {
-    /** No setting counts a shorter one as a gap: so that most entries need not ask. */
+    /** The minimum of {@code TICK_GAP_MS}, which lets most entries skip reading the setting. */
     private static final long SHORTEST_GAP_MS = Setting.TICK_GAP_MS.minimum();
 
     private final ClusterTable cluster;
@@ -51,8 +52,8 @@ public final class SilenceWatch {
     }
 
     /**
-     * Time passed since the entry before. Where that is more than Stowage's pauses are short, or less than nothing, the log's clock was set, another member's
-     * clock took over, or nobody wrote the log.
+     * Counts the time since the previous entry as a pause if it is negative or exceeds {@code TICK_GAP_MS}. That
+     * happens when the clock is set, another member becomes leader, or the log was not being written.
      */
     public void onEntry(final long passedMs) {
         if ((passedMs < 0 || passedMs > SHORTEST_GAP_MS) && cluster.level() >= RulesLevel.V0_2) {
@@ -61,7 +62,7 @@ public final class SilenceWatch {
                 cluster.moveLastTick(passedMs);
             }
             if (passedMs < 0) {
-                // What was a minute ago is a minute ago still.
+                // The clock went back: shift the stored times so that their ages stay the same.
                 cluster.moveTopologyChange(passedMs);
                 cluster.moveRestore(passedMs);
                 chunks.moveKeepAlives(passedMs);
@@ -70,7 +71,7 @@ public final class SilenceWatch {
         }
     }
 
-    /** A tick. */
+    /** Applies chunk timeouts, ends expired maintenance, and runs the network watch. */
     public void onTick(final CommandContext command) {
         final long nowMs = command.timestampMs();
         final long lastMs = cluster.lastTickAtMs();

@@ -1,7 +1,7 @@
 /**
- * A chunk's life: registration, keepalive, health, isolation and removal.
+ * The lifecycle of a chunk: registration, keepalives, health, isolation and removal.
  *
- * <p>Called by the dispatcher and by ticks; read by placement and queries.
+ * <p>The dispatcher calls these handlers for commands and ticks. Placement and queries read the resulting state.
  */
 @NullMarked
 package io.stowage.engine.chunk;

@@ -16,9 +16,11 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.Tables;
 
 /**
- * What all chunks can do is enabled for good, and so is what all extent managers can: whoever lacks it afterwards is refused. An operator may hold something back before that.
+ * Permanently enables each capability that all chunks support, and likewise for extent managers. Clients that lack it
+ * are refused from then on. An operator can hold a capability back before it is enabled.
  *
- * <p>Only once the topology has been stable for a while: of a cluster that starts or is being upgraded, the first ones say nothing about the others.
+ * <p>Nothing is enabled until the topology is stable, because the first clients of a starting or upgrading cluster are
+ * not representative.
  */
 public final class Capabilities {
     private final ClusterTable cluster;
@@ -38,7 +40,7 @@ public final class Capabilities {
         this.replies = replies;
     }
 
-    /** Holds capabilities back, or lets them go. */
+    /** Sets or clears an operator's hold, which prevents capabilities from being enabled. */
     public void hold(final CommandContext command) {
         hold.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final boolean ofManagers = CommandContext.isTrue(hold.ofExtentManagers());
@@ -56,7 +58,7 @@ public final class Capabilities {
         }
     }
 
-    /** A tick: enables what everybody can do by now. */
+    /** Enables the capabilities that all clients of a role now support, if the topology is stable. */
     public void onTick(final CommandContext command) {
         if (!cluster.isTopologyStable(command.timestampMs(), config)) {
             return;
@@ -73,7 +75,10 @@ public final class Capabilities {
         enable(command, ofManagers, cluster.enabledEmCapabilities(), true);
     }
 
-    /** What was told while nothing was ever enabled does not count: whoever is still there tells again. */
+    /**
+     * Clears the capabilities reported at feature level 1, where they had no effect. Running clients will report them
+     * again.
+     */
     public void forget() {
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
             if (chunks.isUsed(chunk)) {

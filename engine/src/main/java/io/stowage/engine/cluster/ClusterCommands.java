@@ -20,7 +20,7 @@ import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.UnknownLevelException;
 
-/** The start of a cluster, its licence and its configuration. */
+/** Handles cluster-wide commands: initialization, feature level, licence and settings. */
 public final class ClusterCommands {
     private final ClusterTable cluster;
     private final ConfigTable config;
@@ -45,7 +45,7 @@ public final class ClusterCommands {
         this.replies = replies;
     }
 
-    /** Gives a new cluster its identity; one that has it keeps it. */
+    /** Sets the ID and random seed of a new cluster. Does nothing if it has already started. */
     public void start(final CommandContext command) {
         clusterStart.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         if (!cluster.isStarted()) {
@@ -54,9 +54,9 @@ public final class ClusterCommands {
     }
 
     /**
-     * Has the log decided by other rules from here on. A level that is not above the one in force changes nothing.
+     * Raises the feature level for all later entries. A level that is not above the current one is ignored.
      *
-     * @throws UnknownLevelException if this program does not know the level.
+     * @throws UnknownLevelException if this build does not support the level.
      */
     public void raiseLevel(final CommandContext command) {
         raiseLevel.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
@@ -70,13 +70,13 @@ public final class ClusterCommands {
         }
     }
 
-    /** An older copy of the state was put back: ids that it does not know may have been given. */
+    /** Skips chunk IDs after a backup is restored, because they may have been assigned since the backup was taken. */
     public void raiseChunkIds(final CommandContext command) {
         raiseChunkIds.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         cluster.raiseChunkIds((int) raiseChunkIds.firstNewChunk());
     }
 
-    /** Takes over the licence that the service manager tells. */
+    /** Stores the licence limits supplied by the service manager. */
     public void setLicence(final CommandContext command) {
         setLicence.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long maxRawBytes = setLicence.maxRawBytes();

@@ -10,11 +10,11 @@ import io.stowage.engine.state.MemberEntries;
 import io.stowage.engine.state.MemberListTable;
 
 /**
- * Where the members of the cluster shall run. The engine keeps what was agreed on, and moves nobody: that is their hosts' part. It knows
- * the members from the first list on; that this one names those that are configured, the hosts look to.
+ * Handles {@code SetMemberList}, which assigns a host to each cluster member. The engine only stores the list; the
+ * servers act on it. The first list defines the set of members, and the servers check it against their configuration.
  *
- * <p>Generations only grow, so that a list that comes late, or twice, undoes nothing. One list moves fewer than half of the members: those
- * that move stop, and the others must be able to go on without them.
+ * <p>Generations only increase, so a late or duplicate list has no effect. One list may move fewer than half of the
+ * members, because those that move stop and the rest must keep a majority.
  */
 public final class MemberListCommand {
     private final MemberListTable members;
@@ -27,7 +27,7 @@ public final class MemberListCommand {
         this.replies = replies;
     }
 
-    /** Puts a newer list in force. */
+    /** Validates a member list, and stores it unless it is outdated. */
     public void setMemberList(final CommandContext command) {
         setMemberList.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long generation = setMemberList.generation();
@@ -68,7 +68,7 @@ public final class MemberListCommand {
         }
     }
 
-    /** A member that is not in the list in force; -1: all are. */
+    /** Returns the first member of the new list that differs from the current list, or -1 if all match. */
     private int stranger() {
         for (int i = 0; i < entries.count(); i++) {
             if (entries.member(i) != members.member(i)) {
@@ -78,7 +78,10 @@ public final class MemberListCommand {
         return -1;
     }
 
-    /** Members whose host is another one than before; before the first list, each was where its name leads. */
+    /**
+     * Returns the number of members whose host changes. Before the first list, every host counts as empty, which means
+     * that the member is reached by its own name.
+     */
     private int moves() {
         int moves = 0;
         for (int i = 0; i < entries.count(); i++) {

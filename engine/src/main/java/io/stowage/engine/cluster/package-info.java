@@ -1,7 +1,6 @@
 /**
- * What there is once per cluster: identity, versions, time, the seed of choice, configuration, the licence and the member list.
- *
- * <p>Read by every capability; written by the handlers of cluster commands and by the dispatcher.
+ * Handlers for cluster-wide state: identity, random seed, feature level, settings, licence, capabilities and the member
+ * list.
  */
 @NullMarked
 package io.stowage.engine.cluster;

@@ -6,8 +6,8 @@ import io.stowage.engine.ReplySink;
 import org.agrona.DirectBuffer;
 
 /**
- * The command at hand: where it stands in the log, who sent it, where its frame lies. One object, wrapped anew for every
- * command; valid until the next.
+ * The command being processed, with its log position, time, session and reply sink. One instance is reused, so its
+ * contents are valid only until the next command.
  */
 public final class CommandContext {
     private final CommandHeaderDecoder header = new CommandHeaderDecoder();
@@ -18,13 +18,12 @@ public final class CommandContext {
     private long timestampMs;
     private long sessionId;
 
-    /** Creates a context that holds nothing yet. */
     public CommandContext() {}
 
     /**
      * Points the context at a command.
      *
-     * @param sessionId that sent it; 0: the host.
+     * @param sessionId the session that sent it, or 0 for the server itself.
      */
     public void wrap(
             final long position,
@@ -45,62 +44,63 @@ public final class CommandContext {
         }
     }
 
-    /** The frame, from its SBE header on. */
+    /** Returns the frame, with its SBE header at offset 0. */
     public DirectBuffer buffer() {
         return frame;
     }
 
-    /** Where the message starts, behind the SBE header. */
+    /** Returns the offset of the message body, after the SBE header. */
     public int messageOffset() {
         return Frame.COMMAND_HEADER_OFFSET;
     }
 
-    /** Length of the frame, bytes. */
+    /** Returns the frame's length in bytes. */
     public int length() {
         return length;
     }
 
-    /** Length of the root block, bytes. */
+    /** Returns the length of the SBE root block in bytes. */
     public int blockLength() {
         return Frame.blockLength(frame, 0);
     }
 
-    /** Schema version of the sender. */
+    /** Returns the sender's schema version. */
     public int version() {
         return Frame.version(frame, 0);
     }
 
-    /** Position in the log, after the command, bytes. */
+    /** Returns the log position after the command, in bytes. */
     public long position() {
         return position;
     }
 
-    /** Time of the log entry, milliseconds. */
+    /** Returns the entry's log time. */
     public long timestampMs() {
         return timestampMs;
     }
 
-    /** Session that sent it: id; 0: the host. */
+    /** Returns the session that sent the command, or 0 for the server itself. */
     public long sessionId() {
         return sessionId;
     }
 
-    /** Where replies go. */
     public ReplySink sink() {
         return sink;
     }
 
-    /** Cluster, sender and correlation; only for commands and queries whose shape was checked. */
+    /**
+     * Returns the header with the cluster ID, sender and correlation ID. Valid only for commands and queries that have
+     * passed {@link CommandShape#check}.
+     */
     public CommandHeaderDecoder header() {
         return header;
     }
 
-    /** The correlation id, where the frame is long enough to have one: id, or 0. */
+    /** Returns the correlation ID, or 0 if the frame is too short to have one. */
     public long correlationId() {
         return length >= Frame.MIN_COMMAND_LENGTH ? header.correlationId() : 0;
     }
 
-    /** Reads a yes or no: true for TRUE. */
     public static boolean isTrue(final BooleanType value) {
         return value == BooleanType.TRUE;
     }

@@ -15,10 +15,9 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the lengths of a frame tell the truth: fixed blocks, groups within groups, nothing cut off and nothing over.
- * A frame that passes can be decoded without ever reading beyond its end. Blocks must be as long as the version has them that the frame names:
- * what was appended later is not there in the frames of older clients and journals. Keeps no state, allocates
- * nothing.
+ * Validates the block lengths and nested group counts of a frame against its actual length. A frame that passes can be
+ * decoded without reading past its end, and has no trailing bytes. Minimum block lengths depend on the frame's schema
+ * version, because older clients and journals lack fields added later. The check is stateless and does not allocate.
  */
 public final class CommandShape {
     private static final int GROUP_HEADER_LENGTH = GroupSizeEncodingEncoder.ENCODED_LENGTH;
@@ -28,7 +27,7 @@ public final class CommandShape {
 
     private static final int NEWEST = MessageHeaderDecoder.SCHEMA_VERSION;
 
-    /** By the version of the schema. */
+    /** The minimum block length, indexed by schema version. */
     private final int[] blockLengths;
 
     private final CommandShape[] groups;
@@ -40,7 +39,7 @@ public final class CommandShape {
         groups = Messages.groups(decoder).stream().map(CommandShape::new).toArray(CommandShape[]::new);
     }
 
-    /** Checks a frame: {@link Reason#NONE} if it can be decoded, else what is wrong with it. */
+    /** Returns {@link Reason#NONE} if the frame can be decoded, or else the reason why not. */
     public static Reason check(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
             return Reason.TRUNCATED;
@@ -99,7 +98,7 @@ public final class CommandShape {
         return limit;
     }
 
-    /** All that the schema has, but for what never reaches an engine. */
+    /** Builds the shapes of all messages that can reach the engine, indexed by template ID. */
     private static @Nullable CommandShape[] byTemplate() {
         final Map<Integer, String> names = Messages.names();
         final @Nullable CommandShape[] byTemplate = new CommandShape[Collections.max(names.keySet()) + 1];

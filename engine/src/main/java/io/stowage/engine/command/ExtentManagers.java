@@ -8,7 +8,9 @@ import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.table.RowTable;
 
-/** Finds the extent manager that a command comes from, and fences what is too old. */
+/**
+ * Identifies the extent manager that sent a command, and refuses outdated incarnations, sessions and space versions.
+ */
 public final class ExtentManagers {
     private final ClusterTable cluster;
     private final ExtentManagerTable ems;
@@ -21,11 +23,9 @@ public final class ExtentManagers {
     }
 
     /**
-     * The sender's row. A newer incarnation than the one that is connected has to connect first, as the client does. Within one incarnation
-     * the newest session speaks: what still arrives over an older one was overtaken, or comes from a second process that claims
-     * the same incarnation.
-     *
-     * @return row, or {@link RowTable#NONE} after a refusal was sent.
+     * Returns the sender's row, or sends a refusal and returns {@link RowTable#NONE}. A newer incarnation must connect
+     * first, as the SDK does. Within an incarnation only the newest session is accepted: a command on an older one is
+     * delayed, or comes from a second process with the same incarnation.
      */
     public int identify(final CommandContext command) {
         final long incarnation = command.header().incarnation();
@@ -47,9 +47,10 @@ public final class ExtentManagers {
     }
 
     /**
-     * A session that was connected before its extent manager was removed, and made known anew over another one, even by a
-     * process of an older incarnation, knows nothing of that: what it gives back is gone, and would be taken from what was
-     * reserved since.
+     * Sends a refusal and returns true if the sender's session or incarnation is newer than the connected one. This can
+     * happen if the extent manager was removed and then connected again on another session, even by an older
+     * incarnation. The sender would otherwise release space that no longer exists, at the expense of newer
+     * reservations.
      */
     private boolean isUnconnected(final CommandContext command, final int em) {
         final long connected = ems.session(em);
@@ -72,12 +73,15 @@ public final class ExtentManagers {
         return superseded;
     }
 
-    /** An operator may act for an extent manager without fencing it off. */
+    /**
+     * Returns whether the extent manager itself sent the command. An operator may act on its behalf without fencing its
+     * session.
+     */
     private static boolean speaksForItself(final CommandContext command) {
         return command.sessionId() != 0 && command.header().role() == Role.EXTENT_MANAGER;
     }
 
-    /** Notes that a command of the sender took effect. */
+    /** Updates the extent manager's incarnation, session and last-seen time after one of its commands took effect. */
     public void seen(final CommandContext command, final int em) {
         ems.incarnation(em, command.header().incarnation());
         ems.lastSeenMs(em, command.timestampMs());
@@ -89,7 +93,7 @@ public final class ExtentManagers {
         }
     }
 
-    /** The host started again: every session is gone, and session ids may start anew. */
+    /** Clears all recorded sessions after a server restart, because session IDs may be reused. */
     public void forgetSessions() {
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em)) {
@@ -98,7 +102,10 @@ public final class ExtentManagers {
         }
     }
 
-    /** Whether the space version of a request may be used: false after a refusal was sent. */
+    /**
+     * Returns whether the request's space version is valid and not below the last report's. Otherwise it also sends a
+     * refusal.
+     */
     public boolean acceptsVersion(final CommandContext command, final int em, final long version) {
         if (version < 1) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_VALUE, 1, version);

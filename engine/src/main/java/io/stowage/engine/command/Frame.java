@@ -7,10 +7,10 @@ import org.agrona.DirectBuffer;
 
 /** Reads the fixed parts of a frame in place, without a flyweight. */
 public final class Frame {
-    /** Where the command header starts in every command and query. */
+    /** The offset of the command header in every command and query. */
     public static final int COMMAND_HEADER_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH;
 
-    /** Shortest frame whose sender and correlation can be read. */
+    /** The length of the shortest frame with a complete command header. */
     public static final int MIN_COMMAND_LENGTH = COMMAND_HEADER_OFFSET + CommandHeaderDecoder.ENCODED_LENGTH;
 
     private static final int TEMPLATE_ID_OFFSET = MessageHeaderDecoder.templateIdEncodingOffset();
@@ -19,22 +19,20 @@ public final class Frame {
 
     private Frame() {}
 
-    /** Length of the root block, bytes. */
+    /** Returns the length of the SBE root block in bytes. */
     public static int blockLength(final DirectBuffer buffer, final int offset) {
         return unsignedShort(buffer, offset);
     }
 
-    /** Which message it is. */
     public static int templateId(final DirectBuffer buffer, final int offset) {
         return unsignedShort(buffer, offset + TEMPLATE_ID_OFFSET);
     }
 
-    /** Which schema it is of. */
     public static int schemaId(final DirectBuffer buffer, final int offset) {
         return unsignedShort(buffer, offset + SCHEMA_ID_OFFSET);
     }
 
-    /** Schema version of its sender. */
+    /** Returns the sender's schema version. */
     public static int version(final DirectBuffer buffer, final int offset) {
         return unsignedShort(buffer, offset + VERSION_OFFSET);
     }

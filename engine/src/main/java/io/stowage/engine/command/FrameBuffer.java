@@ -6,11 +6,13 @@ import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Memory of one frame: of a command whose {@link CommandShape shape} is checked before anything else of it is read, or of a reply, for which
- * there is always room. So a server may do without the check of each access that Agrona's buffers make, a fifth of what a small command
- * costs; tests never do, as with {@link TableBuffer}. What is copied in or out as bytes is checked all the same, as is a write off the heap, where no reply is.
+ * A buffer for one frame that can skip Agrona's bounds checks, which cost a fifth of a small command's time. That is
+ * safe because a command's {@link CommandShape shape} is validated before it is read, and the reply buffer is always
+ * large enough. Tests keep the checks, as with {@link TableBuffer}. Bulk copies are always checked, as are off-heap
+ * writes, which replies never need.
  *
- * <p>Each access says whether it is on the heap or off it: around one that may be either, the compiler reads every field anew.
+ * <p>Each access has separate on-heap and off-heap branches, because the JIT compiler reloads all fields around an
+ * access that could be either.
  */
 final class FrameBuffer extends UnsafeBuffer {
     FrameBuffer() {

@@ -8,12 +8,15 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import org.agrona.MutableDirectBuffer;
 
-/** The buffer in which every reply and event is encoded, and the reply that most commands share. */
+/**
+ * Owns the buffer in which all replies and events are encoded, and sends them, including the generic
+ * {@code CommandReply}.
+ */
 public final class Replies {
-    /** Longest reply, bytes; listings are cut into pages that fit. */
+    /** The maximum length of a reply in bytes. Listings are split into pages. */
     public static final int MAX_LENGTH = 512 * 1024;
 
-    /** Longest page of a listing, bytes, so that it travels well through any term buffer. */
+    /** The maximum length of one page of a listing in bytes, kept small to suit Aeron term buffers. */
     public static final int MAX_PAGE_LENGTH = 60 * 1024;
 
     private final FrameBuffer buffer = new FrameBuffer(new byte[MAX_LENGTH]);
@@ -22,12 +25,12 @@ public final class Replies {
 
     public Replies() {}
 
-    /** The buffer to encode into, from offset 0. */
+    /** Returns the buffer to encode into, from offset 0. */
     public MutableDirectBuffer buffer() {
         return buffer;
     }
 
-    /** The SBE header for {@code wrapAndApplyHeader}. */
+    /** Returns the SBE header encoder for {@code wrapAndApplyHeader}. */
     public MessageHeaderEncoder messageHeader() {
         return messageHeader;
     }
@@ -48,9 +51,9 @@ public final class Replies {
     }
 
     /**
-     * Sends what was encoded.
+     * Sends the encoded reply to the command's session.
      *
-     * @param encodedLength of the message without the SBE header.
+     * @param encodedLength the message's length without the SBE header.
      */
     public void send(final CommandContext command, final int encodedLength) {
         command.sink().onReply(command.sessionId(), buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength);
@@ -59,13 +62,13 @@ public final class Replies {
     /**
      * Sends the encoded event to every session of a role.
      *
-     * @param encodedLength of the message without the SBE header.
+     * @param encodedLength the message's length without the SBE header.
      */
     public void announce(final CommandContext command, final Role role, final int encodedLength) {
         command.sink().onEvent(role, 0, buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength);
     }
 
-    /** Answers with a result and its reason. */
+    /** Sends a {@code CommandReply} with a result, a reason, and the two values that detail the reason. */
     public void send(
             final CommandContext command,
             final ResultCode result,
@@ -78,7 +81,7 @@ public final class Replies {
         send(command, commandReply.encodedLength());
     }
 
-    /** Answers with a result that says all. */
+    /** Sends a {@code CommandReply} with only a result code. */
     public void send(final CommandContext command, final ResultCode result) {
         send(command, result, Reason.NONE, 0, 0);
     }

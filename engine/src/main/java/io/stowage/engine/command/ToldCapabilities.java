@@ -5,22 +5,26 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.RulesLevel;
 
 /**
- * What capabilities count for, by who tells them. Version 0.1 wrote them down and never enabled any, so that its programs told what they liked, side by side. What they tell enables
- * nothing.
+ * Decides whether reported capability bits count, depending on their sender. Version 0.1 stored the bits but never
+ * enabled any, so its clients may report arbitrary values, which must not enable anything.
  */
 public final class ToldCapabilities {
-    /** Of the messages of version 0.2, the first one that enables capabilities. */
+    /** The schema version of release 0.2, the first that enables capabilities. */
     private static final int FIRST_SCHEMA = 2;
 
     private ToldCapabilities() {}
 
-    /** Those that may be enabled once all others have them too: bits. */
+    /**
+     * Returns the reported bits that count towards enabling a capability. From feature level 3 on, none count for a
+     * version 0.1 client.
+     */
     public static long counting(final CommandContext command, final ClusterTable cluster, final long bits) {
         return cluster.level() >= RulesLevel.V0_3 && command.version() < FIRST_SCHEMA ? 0 : bits;
     }
 
     /**
-     * Whether this is an operator who speaks for a daemon without knowing its software. The daemon tells by itself when it comes.
+     * Returns whether an operator sent the command on a daemon's behalf without naming capabilities. The daemon reports
+     * them when it connects.
      */
     public static boolean areUnknown(final CommandContext command, final ClusterTable cluster, final long bits) {
         return bits == 0

@@ -1,7 +1,7 @@
 /**
- * What all commands have in common: their shape, their header, the encoding of replies.
+ * Code common to all commands: frame validation, headers, sender checks and reply encoding.
  *
- * <p>Used by the handlers of every capability; knows none of them.
+ * <p>All handlers use this package, and it depends on none of them.
  */
 @NullMarked
 package io.stowage.engine.command;

@@ -113,8 +113,8 @@ import io.stowage.engine.topology.Renumbering;
 import io.stowage.engine.topology.Topology;
 
 /**
- * From a command to the handler of its capability. What every command must pass stands here: a true shape, the right
- * cluster.
+ * Routes each log entry to its handler, after the checks common to all commands: a well-formed frame and the right
+ * cluster ID.
  */
 public final class CommandDispatcher {
     private static final long ALL_SESSIONS = 0;
@@ -248,7 +248,10 @@ public final class CommandDispatcher {
         return placement;
     }
 
-    /** Row of the chunk whose keepalive was answered, and is no entry; else {@link RowTable#NONE}. */
+    /**
+     * Answers a keepalive that needs no log entry, and returns its chunk's row. Returns {@link RowTable#NONE} if the
+     * frame was not answered and must be logged.
+     */
     public int answerQuietly(final CommandContext command) {
         return tables.cluster.level() >= RulesLevel.V0_2
                         && Frame.templateId(command.buffer(), 0) == KeepAliveDecoder.TEMPLATE_ID
@@ -283,7 +286,7 @@ public final class CommandDispatcher {
         }
     }
 
-    /** Before each entry but the first: what the log's clock says has passed since the one before. */
+    /** Records the log time that has passed since the previous entry. Called before every entry except the first. */
     public void timePassed(final long passedMs) {
         silenceWatch.onEntry(passedMs);
     }
@@ -423,7 +426,9 @@ public final class CommandDispatcher {
         }
     }
 
-    /** What came with a later level of the rules. */
+    /**
+     * Dispatches the commands added after feature level 1, and refuses those that the current level does not support.
+     */
     private void onNewCommand(final CommandContext command, final int templateId) {
         if (tables.cluster.level() < Math.max(RulesLevel.V0_2, RulesLevel.ofCommand(templateId))) {
             refuseTemplate(command, templateId);
@@ -442,7 +447,10 @@ public final class CommandDispatcher {
         }
     }
 
-    /** Released versions know the first two, write them into their logs, and refuse them. */
+    /**
+     * Dispatches the balance commands. Below feature level 3 they are refused, to match older releases, which log
+     * {@code PauseRebalance} and {@code RebalanceWindow} and refuse them.
+     */
     private void onBalanceCommand(final CommandContext command, final int templateId) {
         switch (tables.cluster.level() >= RulesLevel.V0_3 ? templateId : 0) {
             case PauseRebalanceDecoder.TEMPLATE_ID -> balanceCommands.pause(command);
@@ -452,7 +460,7 @@ public final class CommandDispatcher {
         }
     }
 
-    /** A command of the schema that this version does not offer yet, or a query that found its way into the log. */
+    /** Refuses a command that is in the schema but not available, or a query that was written to the log. */
     private void refuseTemplate(final CommandContext command, final int templateId) {
         replies.send(command, ResultCode.CONFLICT, Reason.NOT_AVAILABLE, 0, templateId);
     }

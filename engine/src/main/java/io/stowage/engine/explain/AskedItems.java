@@ -15,11 +15,11 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request asks for, item by item. Its frame must be of a true shape.
+ * The decoded items of a reservation request. The frame must have been validated.
  *
- * @param reposition null for an allocation.
- * @param takesSlots whether a reposition may be refused for want of a slot.
- * @param items      in order; their sizes are as written, 0 for the usual one.
+ * @param reposition the kind of reposition, or null for an allocation.
+ * @param takesSlots whether the reposition needs free slots.
+ * @param items the items in request order; a segment size of 0 means the default.
  */
 record AskedItems(
         int em, long version, @Nullable RepositionKind reposition, boolean takesSlots, List<Explanation.Asked> items) {

@@ -18,7 +18,7 @@ import java.util.List;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Says where rows stand in words: names as people gave them, addresses as they write them. */
+/** Converts table rows and IDs to readable names and addresses for explanations. */
 final class Atlas {
     private final DomainTable domains;
     private final NodeTable nodes;
@@ -60,13 +60,13 @@ final class Atlas {
         return text();
     }
 
-    /** Name of a zone, or its number where it has none. */
+    /** Returns a zone's name, or its ID as text if it is unknown. */
     String zone(final int id) {
         final int row = id == 0 ? RowTable.NONE : domains.findById(DomainTable.ZONE, id);
         return row == RowTable.NONE ? Integer.toUnsignedString(id) : domain(row);
     }
 
-    /** Name of a pool, the default one for 0, or its number where it has none. */
+    /** Returns a pool's name, or its ID as text if it is unknown. ID 0 means the default pool. */
     String pool(final int id) {
         final int row = id == 0 ? 0 : pools.findById(id);
         return row == RowTable.NONE ? Integer.toUnsignedString(id) : poolOfRow(row);

@@ -41,8 +41,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Listens while one reservation is applied, and writes down how it came about. One object for one reservation. The
- * candidates that were not drawn are looked for in one extent of each item only, for that takes a look at all of them.
+ * Traces one reservation while it is applied, and builds its {@link Explanation}. Each instance is used once.
+ * Runners-up are found for only one extent per item, because that scans all candidates.
  */
 public final class Explainer implements PlacementTrace, ReplySink {
     private static final int RUNNERS_UP = 4;
@@ -80,9 +80,9 @@ public final class Explainer implements PlacementTrace, ReplySink {
     private long found;
 
     /**
-     * Ties the parts together.
+     * Creates an explainer for one reservation.
      *
-     * @param detailedExtent of each item, from 0: the one whose runners-up are wanted.
+     * @param detailedExtent the index, within each item, of the extent whose runners-up are listed.
      */
     public Explainer(
             final Tables tables, final CandidateIndex index, final Placement placement, final long detailedExtent) {
@@ -97,9 +97,9 @@ public final class Explainer implements PlacementTrace, ReplySink {
     }
 
     /**
-     * Reads the request, before it is applied.
+     * Decodes the request. Call it before the request is applied.
      *
-     * @throws IllegalArgumentException if it is no reservation.
+     * @throws IllegalArgumentException if the frame is not a reservation.
      */
     public void read(final DirectBuffer buffer, final int offset, final int length) {
         final int templateId = length < Frame.COMMAND_HEADER_OFFSET ? 0 : Frame.templateId(buffer, offset);
@@ -119,7 +119,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
         endExtent();
         if (extents.isEmpty() && segments.isEmpty()) {
             final Asked item = asked.items().get(items.size());
-            // The limits of thin data do not hold a reposition.
+            // The limits on thin data do not apply to repositions.
             spaceClass = SpaceClass.of(
                     item.tier().value(),
                     asked.reposition() == null ? item.provision().value() : Provision.THICK.value(),
@@ -194,7 +194,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
         drawnPositions.clear();
     }
 
-    /** The chunks among which one was chosen. */
+    /** Collects the candidates from which a chunk was chosen. */
     private final class Group implements RegionChoice.GroupVisitor {
         private final int chosenChunk;
         private final List<Integer> positions = new ArrayList<>();
@@ -217,13 +217,13 @@ public final class Explainer implements PlacementTrace, ReplySink {
             }
         }
 
-        /** Looks at the chosen one only. */
+        /** Records only the chosen chunk, without visiting the other candidates. */
         private void choose() {
             final int position = index.order().position(chosenChunk);
             chosen = candidate(position, placement.choice().loadAt(position));
         }
 
-        /** The best that were not drawn, best first; equals keep the order of the topology. */
+        /** Returns the best candidates that were not drawn, best first. Ties keep the topology order. */
         private List<Candidate> best(final int group) {
             final List<Integer> ranked = new ArrayList<>();
             for (int i = 0; i < positions.size(); i++) {
@@ -276,7 +276,10 @@ public final class Explainer implements PlacementTrace, ReplySink {
         headroom = null;
     }
 
-    /** What was refused has changed nothing, so they are still as the item found them. */
+    /**
+     * Returns the slot usage that a refused item saw, or null if it takes no slots. A refusal changes nothing, so the
+     * current values still apply.
+     */
     private Explanation.@Nullable Slots slots() {
         if (!asked.takesSlots()) {
             return null;
@@ -336,10 +339,10 @@ public final class Explainer implements PlacementTrace, ReplySink {
 
     @Override
     public void onEvent(final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
-        // Nobody has subscribed to a replay.
+        // A replay has no event subscribers.
     }
 
-    /** What was written down, once the reservation was applied. */
+    /** Returns the recorded explanation. Call it after the reservation has been applied. */
     public Explanation explanation(final long position, final long timestampMs) {
         final List<Item> told = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {

@@ -14,19 +14,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reservation of the log and how it was decided. Values only: it stays true when the engine moves on.
+ * Describes how one logged reservation was decided. It holds only copied values, so it stays valid as the engine
+ * continues.
  *
- * @param position    of the entry, bytes of the log.
- * @param timestampMs of the entry, milliseconds.
- * @param em          extent manager that asked.
- * @param reposition  why segments are rebuilt or moved; null: new segments are asked for.
- * @param result      of the whole request.
- * @param expected    figure of the reason.
- * @param found       figure of the reason.
- * @param rules       that were in force.
- * @param pools       all pools by name, in the order of their ids.
- * @param zones       all zones by name, in the order of their ids.
- * @param items       in the order of the request; none where the request was refused before its items were looked at.
+ * @param position the entry's log position.
+ * @param timestampMs the entry's log time.
+ * @param em the requesting extent manager's ID.
+ * @param reposition the kind of reposition, or null for an allocation.
+ * @param result the result of the whole request.
+ * @param expected the limit or expected value that details the reason.
+ * @param found the actual value that details the reason.
+ * @param rules the settings in effect.
+ * @param pools the ID and name of each pool.
+ * @param zones the ID and name of each zone.
+ * @param items the items in request order; empty if the request was refused before they were processed.
  */
 public record Explanation(
         long position,
@@ -42,28 +43,27 @@ public record Explanation(
         List<String> pools,
         List<String> zones,
         List<Item> items) {
-    /** What keeps candidates away for lack of space. */
+    /** The allocation limit that prevents a chunk from taking a segment. */
     public enum Lack {
-        /** What is allocated reaches the limit of thick data, the reserve set apart. */
+        /** Allocated space would exceed the capacity minus the chunk's reserve. */
         RESERVE,
-        /** What is allocated reaches the thin watermark. */
+        /** Allocated space would exceed the thin watermark. */
         THIN_WATERMARK,
-        /** Nominal bytes reach the oversubscription. */
+        /** Nominal bytes would exceed the oversubscription limit. */
         OVERSUBSCRIPTION,
-        /** Prioritized data reaches its share. */
+        /** Prioritized data would exceed its share. */
         PRIORITIZED_SHARE
     }
 
     /**
-     * Settings of the cluster at the position.
+     * The cluster settings in effect for the reservation.
      *
-     * @param extentBytes       size of an extent.
-     * @param nodesApart        whether the segments of an extent must stand on nodes of their own.
-     * @param highWaterPpm      share up to which a chunk is filled while others are emptier, parts per million.
-     * @param localityPpm       share up to which a preferred chunk is taken, parts per million.
-     * @param choices           candidates drawn for a segment.
-     * @param headroomPpm       share of a chunk kept free of the new data, parts per million.
-     * @param protectPpm        share of a chunk kept free of protecting data, parts per million.
+     * @param nodesApart whether an extent's segments must be on different nodes.
+     * @param highWaterPpm the usage above which a chunk is only a last resort.
+     * @param localityPpm the highest load at which a preferred chunk is chosen.
+     * @param choices the number of candidates drawn per segment.
+     * @param headroomPpm the share of a chunk that new data must leave free.
+     * @param protectPpm the share of a chunk that rebuilds and temporary replicas must leave free.
      */
     public record Rules(
             long extentBytes,
@@ -75,26 +75,25 @@ public record Explanation(
             long protectPpm) {}
 
     /**
-     * What an item asked for.
+     * The parameters of one request item.
      *
-     * @param extents      that were asked for; 1 for a reposition.
-     * @param replicas     of an extent; 0: erasure coded.
-     * @param data         shards with data.
-     * @param parity       shards with parity.
-     * @param segmentBytes nominal bytes of a segment, as used.
-     * @param tier         of the segments.
-     * @param purpose      of an allocation.
-     * @param isPartial    whether less than all is welcome.
-     * @param isStrict     whether strict spread was asked for.
-     * @param prefer       chunk id; 0: none.
-     * @param zone         preferred zone, id; 0: none.
-     * @param zoneName     its name; its id where it is not known.
-     * @param pool         id; 0: the default pool, or by the chunks of a reposition.
-     * @param poolName     name; its id where it is not known.
-     * @param excluded     chunk ids that must not be used.
-     * @param existing     chunk ids that hold segments of the extent already: the sources of a reposition.
-     * @param unknown      of those the ids that nobody knows.
-     * @param replace      chunk id whose segment is rebuilt or moved; 0: none.
+     * @param extents the number of extents requested; 1 for a reposition.
+     * @param replicas the replicas per extent, or 0 for erasure coding.
+     * @param data the number of data shards.
+     * @param parity the number of parity shards.
+     * @param segmentBytes the nominal segment size that was used.
+     * @param purpose the purpose of an allocation.
+     * @param isPartial whether fewer extents than requested are acceptable.
+     * @param isStrict whether strict spread was requested.
+     * @param prefer the preferred chunk's ID, or 0.
+     * @param zone the preferred zone's ID, or 0.
+     * @param zoneName the zone's name, or its ID if unknown.
+     * @param pool the pool's ID; 0 means the default pool or, for a reposition, that of its chunks.
+     * @param poolName the pool's name, or its ID if unknown.
+     * @param excluded the IDs of chunks that must not be used.
+     * @param existing the IDs of chunks that already hold a segment of the extent; for a reposition, its sources.
+     * @param unknown the existing IDs that are not registered.
+     * @param replace the ID of the chunk whose segment is rebuilt or moved, or 0.
      */
     public record Asked(
             long extents,
@@ -117,12 +116,12 @@ public record Explanation(
             List<Integer> existing,
             List<Integer> unknown,
             int replace) {
-        /** Segments that are placed for an extent. */
+        /** Returns the number of segments per extent. */
         public int segments() {
             return replicas + data + parity;
         }
 
-        /** The same with the size that was used. */
+        /** Returns a copy with the given segment size. */
         Asked withSegmentBytes(final long bytes) {
             return new Asked(
                     extents, replicas, data, parity, bytes, tier, provision, priority, purpose, isPartial, isStrict,
@@ -131,22 +130,22 @@ public record Explanation(
     }
 
     /**
-     * How many chunks each filter left before the first segment of an item was placed.
+     * The number of chunks left after each filter, before an item's first segment was placed. Each count up to
+     * {@code spread} is a subset of the previous one.
      *
-     * @param poolName    pool of the chunks.
-     * @param inPool      of these in the pool.
-     * @param inUse       of these IN_USE.
-     * @param healthy     of these HEALTHY.
-     * @param notIsolated of these not isolated.
-     * @param tier        of these offering the tier.
-     * @param space       of these with room for a segment.
-     * @param spread      of these neither excluded nor beside an existing segment: those that could be chosen.
-     * @param nodes       on which those stand.
-     * @param racks       in which those stand.
-     * @param zones       in which those stand.
-     * @param lacks       for those without room, by the ordinal of what they lack: how many.
-     * @param largest     chunk of the pool with the most capacity; null: the pool has none.
-     * @param heldBack    those of the pool that are not in use, not healthy or isolated.
+     * @param inPool chunks in the pool.
+     * @param inUse those that are IN_USE.
+     * @param healthy those that are HEALTHY.
+     * @param notIsolated those that are not isolated.
+     * @param tier those that offer the tier.
+     * @param space those with space for a segment.
+     * @param spread those neither excluded nor on the host of an existing segment: the final candidates.
+     * @param nodes the number of nodes with a final candidate.
+     * @param racks the number of racks with a final candidate.
+     * @param zones the number of zones with a final candidate.
+     * @param lacks the number of chunks without space, indexed by {@link Lack} ordinal.
+     * @param largest the pool's chunk with the most capacity, or null if it has none.
+     * @param heldBack the pool's chunks that are not in use, not healthy, or isolated.
      */
     public record Funnel(
             String poolName,
@@ -166,13 +165,11 @@ public record Explanation(
             List<HeldBack> heldBack) {}
 
     /**
-     * A chunk of the pool that takes nothing new, whatever its space.
+     * A chunk of the pool whose state makes it ineligible, regardless of free space.
      *
-     * @param nodeName      name; may be empty.
-     * @param adminState    what the operator wants of it.
-     * @param health        what is known of it.
+     * @param nodeName the node's name, which may be empty.
      * @param isMaintenance whether its node is in maintenance.
-     * @param isSubHealth   whether it was isolated for itself.
+     * @param isSubHealth whether the chunk was isolated manually.
      */
     public record HeldBack(
             int chunk,
@@ -184,15 +181,15 @@ public record Explanation(
             boolean isSubHealth) {}
 
     /**
-     * What new data leaves alone, before an item was placed.
+     * The rebuild headroom before an item was placed.
      *
-     * @param level     domain that is kept for; NONE: nothing is kept.
-     * @param keptBytes    room that new data leaves for it.
-     * @param leftBytes    for new data.
-     * @param heldBytes    what the domain holds whose loss would be the worst.
-     * @param rebuiltBytes of this could be rebuilt, about.
-     * @param missingBytes room on other nodes that would have all of it rebuilt, about.
-     * @param largest      a chunk of that domain.
+     * @param level the kind of domain for whose rebuild space is kept, or NONE.
+     * @param keptBytes the free space that new data must leave.
+     * @param leftBytes the space still available to new data.
+     * @param heldBytes the data in the domain whose loss would be worst.
+     * @param rebuiltBytes the estimated part of that data that could be rebuilt.
+     * @param missingBytes the estimated additional space that other nodes need to rebuild all of it.
+     * @param largest a chunk of that domain.
      */
     public record Headroom(
             RebuildHeadroom.Level level,
@@ -204,15 +201,14 @@ public record Explanation(
             @Nullable Place largest) {}
 
     /**
-     * A chunk and where it stands.
+     * A chunk with its location and usage.
      *
-     * @param port           of its endpoint.
-     * @param nodeName       name; may be empty.
-     * @param ip             of the node.
-     * @param brick          name; empty: none.
-     * @param capacityBytes  valid capacity of the tier.
-     * @param allocatedBytes of the tier, before the segment.
-     * @param score          of its health: the share of its capacity that counts for draw and load, percent.
+     * @param nodeName the node's name, which may be empty.
+     * @param ip the node's address.
+     * @param brick the brick's name, or empty if there is none.
+     * @param capacityBytes the tier's valid capacity.
+     * @param allocatedBytes the tier's allocated space before the segment was placed.
+     * @param score the health score: the percentage of the capacity that counts for random draws and load.
      */
     public record Place(
             int chunk,
@@ -230,32 +226,33 @@ public record Explanation(
     /**
      * A chunk that could have been chosen.
      *
-     * @param load             after placement, as it was compared.
-     * @param roomBytes        largest segment that it still took.
-     * @param running          repositions running there.
-     * @param prioritizedShare share of what prioritized data may take there, after placement; 0: the segment is not of that kind.
+     * @param load the load used for comparison, including the new segment.
+     * @param roomBytes the size of the largest segment that it could take.
+     * @param running the number of commands running on it.
+     * @param prioritizedShare the used share of its prioritized limit, including the new segment; 0 if that limit does
+     *     not apply.
      */
     public record Candidate(Place place, double load, long roomBytes, int running, double prioritizedShare) {}
 
     /**
-     * A step of the preferences that was tried.
+     * One step of the placement preferences that was tried.
      *
-     * @param scope  of {@link io.stowage.engine.placement.PlacementTrace}.
-     * @param group  of {@link io.stowage.engine.placement.PlacementTrace}.
-     * @param level  of {@link io.stowage.engine.candidate.TopologyOrder}.
-     * @param weight of the chunks in it; 0: none.
+     * @param scope a scope constant of {@link io.stowage.engine.placement.PlacementTrace}.
+     * @param group a group constant of {@link io.stowage.engine.placement.PlacementTrace}.
+     * @param level a {@link io.stowage.engine.candidate.TopologyOrder} level.
+     * @param weight the weight of the step's candidates, or 0 if it had none.
      */
     public record Step(int scope, int group, int level, long weight) {}
 
     /**
-     * How a segment was placed.
+     * Describes how one segment was placed.
      *
-     * @param steps       that were tried; the last one decided.
-     * @param chosen      null: no chunk was left.
-     * @param isPreferred whether it was taken because the request prefers it.
-     * @param drawn       candidates in the order of the draw.
-     * @param groupSize   chunks of the step that decided; 0 where that was not looked at.
-     * @param others      the best of them that were neither chosen nor drawn.
+     * @param steps the steps tried; the last one decided.
+     * @param chosen the chosen chunk, or null if none was eligible.
+     * @param isPreferred whether it was chosen as the request's preferred chunk.
+     * @param drawn the candidates in the order in which they were drawn.
+     * @param groupSize the number of candidates in the deciding step, or 0 if they were not counted.
+     * @param others the best of those candidates that were neither chosen nor drawn.
      */
     public record Segment(
             List<Step> steps,
@@ -266,25 +263,25 @@ public record Explanation(
             List<Candidate> others) {}
 
     /**
-     * How an extent was placed.
+     * Describes how one extent was placed.
      *
-     * @param lowestLevel   of {@link io.stowage.engine.candidate.TopologyOrder}: strict spread goes no lower for the last segment.
-     * @param segmentsApart of the extent that need a domain of that level each.
-     * @param segments      in order; the last one without a chunk where it got stuck.
+     * @param lowestLevel the lowest {@link io.stowage.engine.candidate.TopologyOrder} level that strict spread allows
+     *     for the last segment.
+     * @param segmentsApart the number of segments that each need their own domain of that level.
+     * @param segments the segments in order; if placement failed, the last one has no chunk.
      */
     public record Extent(int lowestLevel, int segmentsApart, List<Segment> segments) {}
 
     /**
-     * One item of the request.
+     * The outcome of one request item.
      *
-     * @param result   how it ended.
-     * @param expected figure of the reason.
-     * @param found    figure of the reason.
-     * @param funnel   null where the item was refused before candidates were looked at.
-     * @param headroom null where the item was refused before candidates were looked at, or may use what is kept.
-     * @param extents  that were tried, one after the other.
-     * @param sources  of a reposition, best first, chunk ids.
-     * @param slots    of a reposition that was refused; null: it was granted, is no reposition, or takes none.
+     * @param expected the limit or expected value that details the reason.
+     * @param found the actual value that details the reason.
+     * @param funnel null if the item was refused before placement began.
+     * @param headroom null if the item was refused before placement began, or may use the rebuild headroom.
+     * @param extents the extents attempted, in order.
+     * @param sources the chunk IDs of a reposition's sources, best first.
+     * @param slots null unless the item is a refused reposition that takes slots.
      */
     public record Item(
             Asked asked,
@@ -300,22 +297,23 @@ public record Explanation(
             @Nullable Slots slots) {}
 
     /**
-     * Slots and paths of a reposition that was refused.
+     * The slots and network paths available to a refused reposition.
      *
-     * @param limit     slots of a chunk.
-     * @param free      of the chunks that could be chosen, how many have a free slot; {@link #NOT_ASKED}: no source had one, so none was looked for.
-     * @param reachable of these, how many are reached well from a chunk to read from.
-     * @param sources   that are alive: what each has to give.
+     * @param limit the number of slots per chunk.
+     * @param free the number of candidates with a free slot, or {@link #NOT_ASKED} if no source had one and no
+     *     destination was sought.
+     * @param reachable how many of those have a good path from a source.
+     * @param sources the slot usage of each responsive source.
      */
     public record Slots(int limit, int free, int reachable, List<SourceSlots> sources) {
-        /** Instead of a count. */
+        /** Means that the candidates were not counted. */
         public static final int NOT_ASKED = -1;
     }
 
     /**
-     * A chunk to read from.
+     * The slot usage of a source chunk.
      *
-     * @param held slots that repositions hold there.
+     * @param held the number of its slots held by repositions.
      */
     public record SourceSlots(int chunk, int held) {}
 }

@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Looks at every chunk: what each {@link ChunkFilter} leaves, and on how many nodes, racks and zones that stands. */
+/**
+ * Scans all chunks for an explanation: counts those that pass each {@link ChunkFilter}, and the nodes, racks and zones
+ * of the final candidates.
+ */
 final class Survey {
     private final ConfigTable config;
     private final NodeHealthTable paths;
@@ -120,7 +123,7 @@ final class Survey {
         return Lack.PRIORITIZED_SHARE;
     }
 
-    /** What the chunks to read from have to give. */
+    /** Returns the slot usage of the responsive sources, without counting destinations. */
     Explanation.Slots slots(final List<Integer> sourceIds) {
         return new Explanation.Slots(
                 slotLimit(),
@@ -131,7 +134,10 @@ final class Survey {
                         .toList());
     }
 
-    /** The same, and which of the chunks that could be chosen have a free slot, and are reached from one to read from. */
+    /**
+     * Returns the slot usage of the responsive sources, and counts the destinations with a free slot and those also
+     * reachable from a source.
+     */
     Explanation.Slots slots(
             final List<Integer> sourceIds,
             final int pool,

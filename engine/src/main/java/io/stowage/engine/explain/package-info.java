@@ -1,8 +1,8 @@
 /**
- * How a reservation came about, told while its log entry is applied again to the state before it: what was asked, what the
- * filters left, what decided each pick. Only replaying engines do this; it costs a serving one nothing.
+ * Explains a reservation by replaying its log entry on the preceding state: the request, the chunks left by each
+ * filter, and the reason for each choice. Only replaying engines do this, so it costs a serving engine nothing.
  *
- * <p>Called by the engine; listens to {@code placement}; read by the command line.
+ * <p>The engine calls this package, which traces {@code placement}. The command line prints the result.
  */
 @NullMarked
 package io.stowage.engine.explain;

@@ -34,7 +34,7 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 
-/** Extent managers come, beat and go. */
+/** Handles the connection, heartbeats and removal of extent managers. */
 public final class ExtentManagerCommands {
     private final ClusterTable cluster;
     private final ConfigTable config;
@@ -83,7 +83,7 @@ public final class ExtentManagerCommands {
         this.replies = replies;
     }
 
-    /** An extent manager makes itself known; its reservations and rows stay as they are. */
+    /** Connects an extent manager, creating it if it is new. Its reservations and reported space are kept. */
     public void connect(final CommandContext command) {
         connect.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int id = (int) command.header().sender();
@@ -151,7 +151,10 @@ public final class ExtentManagerCommands {
         replies.send(command, connectReply.encodedLength());
     }
 
-    /** An extent manager is alive, and tells what it runs and waits for. It hears the modes, its quotas, and what it should move. */
+    /**
+     * Records an extent manager's liveness and its running and waiting work. Replies with the modes, its quotas and its
+     * share of moves.
+     */
     public void heartbeat(final CommandContext command) {
         final int em = senders.identify(command);
         if (em == RowTable.NONE) {
@@ -218,7 +221,7 @@ public final class ExtentManagerCommands {
         }
     }
 
-    /** What it found on the disks is only passed on to operators. */
+    /** Records or clears a segment fault reported in a heartbeat. It is only shown to operators. */
     private void note(
             final CommandContext command, final int em, final TroubleKind kind, final long segments, final long chunk) {
         if (segments == 0 || segments == EmHeartbeatDecoder.staleSegmentsNullValue()) {
@@ -230,7 +233,7 @@ public final class ExtentManagerCommands {
         }
     }
 
-    /** Whoever does not tell misses nothing. */
+    /** Stores the heartbeat's counts of missing segments. Absent fields count as zero. */
     private void missing(final int em) {
         missing(em, Missing.AT_RISK, heartbeat.missingAtRisk());
         missing(em, Missing.ONE_LEFT, heartbeat.missingOneLeft());
@@ -242,7 +245,8 @@ public final class ExtentManagerCommands {
         if (cluster.level() >= RulesLevel.V0_3) {
             missing(em, Missing.UNRECOVERABLE, heartbeat.unrecoverable());
             if (ems.missing(em, Missing.UNRECOVERABLE) > 0) {
-                // Its own count says more than a refusal, and tells when that is over.
+                // The extent manager's own count supersedes the fault recorded at a refusal, and also shows when the
+                // problem ends.
                 troubles.settle(TroubleKind.DATA_LOST, ems.id(em));
             }
         }
@@ -258,7 +262,7 @@ public final class ExtentManagerCommands {
                 .quotas();
     }
 
-    /** Forgets an extent manager with all that it reported and reserved. */
+    /** Removes an extent manager with all its reported and reserved space. */
     public void remove(final CommandContext command) {
         remove.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = ems.findById((int) remove.em());
@@ -276,7 +280,7 @@ public final class ExtentManagerCommands {
     }
 
     private BooleanType isReportWanted(final int em) {
-        // After a restore: an extent manager whose table does not change would never report by itself.
+        // Request a report after a restore, because an extent manager whose table is unchanged would never send one.
         final boolean isOutdated = cluster.level() >= RulesLevel.V0_4 && ems.isOutdated(em);
         return ems.lastVersion(em) == 0 || ems.hasLeftVersions(em) || isOutdated ? BooleanType.TRUE : BooleanType.FALSE;
     }

@@ -1,7 +1,6 @@
 /**
- * Extent managers: incarnations, space versions in flight, open reports.
- *
- * <p>Called by the dispatcher; the space package reads and writes its rows.
+ * Handlers for the lifecycle of extent managers: connection, heartbeats and removal. Their reservations and reports are
+ * handled in {@code space}.
  */
 @NullMarked
 package io.stowage.engine.extentmanager;

@@ -10,7 +10,10 @@ import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 
-/** The chunks as if each had taken the same share of its free space for new data. Version 0.2 estimated by it how much still fits. */
+/**
+ * Presents the chunks as if new data had filled the same share of each one's free space. Feature level 2 uses this to
+ * estimate how much data still fits.
+ */
 final class FilledChunks implements RebuildRoom.Shares {
     private static final int STEPS = 1 << 16;
 
@@ -33,7 +36,7 @@ final class FilledChunks implements RebuildRoom.Shares {
         worst = new WorstLoss(order, pools, fill, new RebuildRoom(order, pools, this, tables.chunks.capacity()), this);
     }
 
-    /** The most new data after which the worst loss can still be rebuilt, bytes. */
+    /** Returns the most bytes of new data after which the worst loss can still be rebuilt. */
     long fillable(final int pool, final int tier, final RebuildHeadroom.Level level) {
         final long extent = FormerHeadroom.width(pools, pool, tier) * config.value(Setting.EXTENT_BYTES);
         int least = 0;

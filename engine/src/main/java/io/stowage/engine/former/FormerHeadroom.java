@@ -22,25 +22,27 @@ import io.stowage.engine.table.TableBuffer;
 import java.util.Arrays;
 
 /**
- * Space that new data left alone by the rules of levels 1 and 2, so that the largest failure domain could be rebuilt elsewhere in its pool, whatever that cost.
+ * The rebuild headroom of feature levels 1 and 2: new data must leave enough space to rebuild the pool's largest
+ * failure domain, with no cap.
  *
- * <p>Each chunk that takes segments has a <i>size</i>: what it may hold of protecting data, or holds already. If a domain is lost,
- * what would have to be reserved for it, its <i>demand</i>, must fit beside what the others hold:
+ * <p>An eligible chunk's <i>size</i> is its limit for rebuilds, or its allocated space if that is larger. A domain's
+ * <i>demand</i> is what would have to be reserved elsewhere if it were lost. The demand must fit beside the other
+ * domains' data:
  *
  * <pre>
- *  allocated(others) + demand(domain) &lt;= size(others) - what of it is of no use to the widest extent ({@link UsableCapacity})
+ *  allocated(others) + demand(domain) &lt;= size(others) - space unusable by the widest extent ({@link UsableCapacity})
  *
  *  with   stake(domain) = size(domain) + demand(domain) - allocated(domain):
- *  new data may take      size(pool) - largest stake - what is of no use - allocated(pool)
+ *  new data may take      size(pool) - largest stake - unusable space - allocated(pool)
  * </pre>
  *
- * Whatever is reserved counts as much in what is allocated as in the demand, so that stakes hardly ever change, and a decision compares
- * sums. Thin segments are reserved at their nominal size though less is allocated, so they are demanded at that.
+ * A reservation adds equally to allocated space and demand, so stakes rarely change and a decision only compares
+ * totals. Thin segments count in the demand at their nominal size, because that is what a rebuild reserves. No headroom
+ * is kept if the widest extents could not be rebuilt after the worst loss anyway.
  *
- * Where no extent as wide as the widest can be rebuilt after the worst loss, nothing is kept.
- *
- * <p>That leaves room enough, and not always where it is needed: from {@link RulesLevel#V0_2} on, {@link RebuildRoom} says what is left, and
- * domains are kept for as long as their loss can be rebuilt. So level 1 alone reads the sums; without them each of its decisions near the limit would look at all chunks.
+ * <p>This keeps enough space in total, but not always on the right nodes. From {@link RulesLevel#V0_2} on,
+ * {@link RebuildRoom} computes the limit instead, for every domain whose loss can be rebuilt. Only level 1 reads the
+ * totals, which save it a scan of all chunks for each decision near the limit.
  */
 public final class FormerHeadroom implements FormerLimit, RebuildRoom.Shares {
     private static final int SIZE = 0;
@@ -76,7 +78,6 @@ public final class FormerHeadroom implements FormerLimit, RebuildRoom.Shares {
     private int widestBefore;
     private int narrowestBefore;
 
-    /** Takes the memory. */
     public FormerHeadroom(final Tables tables, final TopologyOrder order, final PoolFill fill) {
         cluster = tables.cluster;
         config = tables.config;
@@ -152,7 +153,7 @@ public final class FormerHeadroom implements FormerLimit, RebuildRoom.Shares {
         }
     }
 
-    /** What such chunks hold more they can take less, and their stakes are the same. */
+    /** Updates only the pool's allocated total, because the stakes of chunks far from their limits do not change. */
     @Override
     public void filled(final int pool, final int tier, final long delta) {
         if (level != Level.NONE) {
@@ -178,8 +179,8 @@ public final class FormerHeadroom implements FormerLimit, RebuildRoom.Shares {
     }
 
     /**
-     * What the widest extent can use is found by a look at all chunks, so only where it is another one. A command may ask for a wider one again and again, and be refused each
-     * time: what was found for the width before is kept, lest each item cost such a look.
+     * Sets the pool's widest and narrowest extent widths. The result for the previous width stays cached, because
+     * computing it scans all chunks, and each item of a command may request a wider extent and be refused.
      */
     private void changeWidth(final int widest, final int narrowest) {
         final int pool = askedPool;
@@ -212,7 +213,7 @@ public final class FormerHeadroom implements FormerLimit, RebuildRoom.Shares {
     public long room(final int chunk, final int tier) {
         final long room = sizeOf(chunk, tier) - space.allocated(chunk, tier);
         final long extent = config.value(Setting.EXTENT_BYTES);
-        // A chunk smaller than an extent is for smaller segments.
+        // A chunk smaller than an extent is meant for smaller segments, so its space is not rounded down.
         return extent > space.capacity(chunk, tier) ? room : room - room % extent;
     }
 
@@ -221,17 +222,17 @@ public final class FormerHeadroom implements FormerLimit, RebuildRoom.Shares {
         return demandOf(chunk, tier);
     }
 
-    /** What a chunk that takes segments may hold, or holds already. */
+    /** Returns the chunk's limit for rebuilds, or its allocated bytes if they are more. */
     private long sizeOf(final int chunk, final int tier) {
         return Math.max(space.allocated(chunk, tier), limits.limit(chunk, tier, true));
     }
 
-    /** What would have to be reserved elsewhere if the chunk were lost. */
+    /** Returns the bytes that would have to be reserved elsewhere if the chunk were lost. */
     private long demandOf(final int chunk, final int tier) {
         return Math.max(limits.nominal(chunk, tier), space.allocated(chunk, tier));
     }
 
-    /** A domain is told by the first of its positions. */
+    /** Returns the first position of the enclosing domain, which identifies that domain. */
     private int domainAt(final int position) {
         return level == Level.NONE || level == Level.CHUNK ? position : order.start(position, level.ordinal() - 2);
     }
@@ -268,7 +269,10 @@ public final class FormerHeadroom implements FormerLimit, RebuildRoom.Shares {
         return level == Level.NONE ? 0 : filled.fillable(pool, tier, level);
     }
 
-    /** False where that is not configured, or too few nodes would be left for the widest extent. */
+    /**
+     * Returns whether headroom is kept: false if it is disabled, or if too few nodes would remain for the widest
+     * extent.
+     */
     private boolean isKept(final int pool, final int tier) {
         if (level == Level.NONE) {
             return false;
@@ -282,7 +286,7 @@ public final class FormerHeadroom implements FormerLimit, RebuildRoom.Shares {
         return useless[sum] != NOTHING_IS_KEPT;
     }
 
-    /** What capacity could hold of protecting data. */
+    /** Returns the part of a capacity that rebuilds may fill. */
     static long share(final ConfigTable config, final long bytes) {
         return ConfigTable.share(bytes, MILLION - config.value(Setting.HEADROOM_PROTECT_PPM));
     }

@@ -3,9 +3,12 @@ package io.stowage.engine.former;
 import io.stowage.engine.Limits;
 import java.util.Arrays;
 
-/** The units of a pool with the largest values, so that the largest apart from a few of them are known without a look at all. */
+/**
+ * Keeps a pool's hosts with the largest values, so that the largest ones outside a given domain can be found without a
+ * full scan.
+ */
 final class LargestUnits {
-    /** Enough for the widest extent apart from the nodes of an ordinary rack. */
+    /** The number of hosts kept: enough for the widest extent after excluding the nodes of a typical rack. */
     static final int KEPT = 2 * Limits.MAX_SEGMENTS_PER_EXTENT;
 
     private final long[] values = new long[KEPT];
@@ -16,7 +19,7 @@ final class LargestUnits {
         count = 0;
     }
 
-    /** Keeps a unit if it is among the largest; of equal ones the first. */
+    /** Keeps a host if its value is among the largest. Ties go to the one added first. */
     void add(final int position, final long value) {
         if (count == KEPT && value <= values[KEPT - 1]) {
             return;
@@ -32,10 +35,10 @@ final class LargestUnits {
     }
 
     /**
-     * Copies the largest values, the first of them first, and zeros where there are fewer.
+     * Copies the largest values in descending order, padded with zeros.
      *
-     * @param from   first position of the units that do not count.
-     * @param wanted how many; no more than {@link #KEPT} less the units that do not count.
+     * @param from the start of the position range to skip.
+     * @param wanted the number of values; at most {@link #KEPT} minus the number of skipped hosts.
      */
     void copyWithout(final int from, final int to, final long[] target, final int wanted) {
         int copied = 0;

@@ -6,25 +6,28 @@ import io.stowage.engine.state.PoolTable;
 import java.util.Arrays;
 
 /**
- * Whether all that is lost can be rebuilt, wherever the other segments of its extents stand.
+ * Computes the free space left after rebuilding lost chunks, assuming the worst locations of their segments' siblings
+ * (feature level 2).
  *
- * <p>The segments of an extent of w stand on <i>units</i> apart: nodes, or chunks where they may share a node. So a lost one finds no place where the w - 1 others have
- * the only units with room. Nobody knows which extents stand where, but only so many can stand on the lost units and on k others, and the room <i>apart</i> from these k has to do for
- * them, at worst from the k roomiest, for each k below w:
+ * <p>An extent of width w has its segments on different <i>hosts</i>: nodes, or chunks if they may share a node. A lost
+ * segment cannot be rebuilt if its w - 1 siblings occupy the only hosts with free space. The engine does not know where
+ * extents are, but it can bound the lost segments that have siblings on k given hosts. For each k below w, these must
+ * fit in the free space <i>outside</i> the k emptiest hosts. Their size is at most the lost data, and at most:
  *
  * <pre>
- *  they are at most   what is lost,   and   (held by the lost and the k - g * held apart) / (k + 1 - g * (w - k - 1))
+ *  (data on the lost hosts and the k - g * data outside) / (k + 1 - g * (w - k - 1))
  * </pre>
  *
- * <p>There the k count that hold most, so that the figure changes by no more than what comes and goes.
+ * <p>The formula uses the k fullest hosts, so that the bound changes by no more than the data added or removed.
  *
- * <p>Each of them has k + 1 segments there, and w - k - 1 apart. Where only s units are apart, fewer than the n segments of the narrowest extent, every
- * other extent that stands on them has n - s segments or more with the k + 1 too, which is g = (n - s) / s for each segment apart; elsewhere g is 0.
+ * <p>Each such extent has k + 1 segments on those hosts and w - k - 1 outside. If only s hosts are outside, fewer than
+ * the narrowest width n, every other extent has at least n - s segments on the k + 1 hosts. That is g = (n - s) / s per
+ * segment outside; otherwise g is 0.
  *
- * <p>A sixteenth is added, for segments that take room there and could have gone elsewhere.
+ * <p>A margin of one sixteenth covers segments that use this space although they could have gone elsewhere.
  */
 final class RebuildRoom {
-    /** Fewer units are left than an extent needs: nothing can be rebuilt. */
+    /** The result if fewer hosts remain than an extent needs, so that nothing can be rebuilt. */
     static final long TOO_FEW_UNITS = Long.MIN_VALUE;
 
     private static final int MARGIN = 16;
@@ -43,15 +46,15 @@ final class RebuildRoom {
     private int takersOfAll;
     private int unitsOfAll;
 
-    /** What counts of a chunk. */
+    /** Supplies the per-chunk values for the calculation. */
     interface Shares {
-        /** Whether it takes segments. */
+        /** Returns whether the chunk is eligible and offers the tier. */
         boolean takes(int chunk, int tier);
 
-        /** What it still takes of protecting data, if it takes any: whole extents. */
+        /** Returns the bytes that an eligible chunk can still take for rebuilds, rounded down to whole extents. */
         long room(int chunk, int tier);
 
-        /** What would have to be reserved elsewhere if it were lost. */
+        /** Returns the bytes that would have to be reserved elsewhere if the chunk were lost. */
         long held(int chunk, int tier);
     }
 
@@ -62,15 +65,15 @@ final class RebuildRoom {
         isLost = new boolean[chunks];
     }
 
-    /** Counts chunks as lost, or as there again, by their positions. */
+    /** Marks or unmarks the chunks of a position range as lost. */
     void lose(final int from, final int to, final boolean isGone) {
         Arrays.fill(isLost, from, to, isGone);
     }
 
     /**
-     * Looks at all chunks once, none of them lost, so that {@link #leftWithout} need not.
+     * Computes the pool's totals with no chunk lost, so that {@link #leftWithout} need not scan all chunks.
      *
-     * @param nodesApart whether no two segments of an extent share a node.
+     * @param nodesApart whether an extent's segments must be on different nodes.
      */
     void sum(final int pool, final int tier, final boolean nodesApart) {
         roomOfAll = heldOfAll = 0;
@@ -100,10 +103,10 @@ final class RebuildRoom {
     }
 
     /**
-     * The same as {@link #left} with one domain lost, by what {@link #sum} found: only the units of the domain are looked at.
+     * Like {@link #left} with one domain lost, but uses the totals from {@link #sum} and scans only that domain.
      *
-     * @param nodesApart whether no two segments of an extent share a node.
-     * @return bytes; negative: not all can be rebuilt; {@link #TOO_FEW_UNITS}.
+     * @param nodesApart whether an extent's segments must be on different nodes.
+     * @return bytes, negative if not everything can be rebuilt, or {@link #TOO_FEW_UNITS}.
      */
     long leftWithout(final int from, final int to, final int pool, final int tier, final boolean nodesApart) {
         final int width = Math.max(1, pools.width(pool, tier));
@@ -139,7 +142,7 @@ final class RebuildRoom {
             touched++;
         }
         if (touched + width - 1 > LargestUnits.KEPT) {
-            // So many units are in few domains only.
+            // Fall back to a full scan. Only a few domains can be this large.
             lose(from, to, true);
             final long left = left(pool, tier, nodesApart);
             lose(from, to, false);
@@ -155,10 +158,10 @@ final class RebuildRoom {
     }
 
     /**
-     * What new data may take while all that is counted as lost can still be rebuilt.
+     * Returns how much new data fits while the chunks marked as lost can still be rebuilt.
      *
-     * @param nodesApart whether no two segments of an extent share a node.
-     * @return bytes; negative: not all can be rebuilt; {@link #TOO_FEW_UNITS}.
+     * @param nodesApart whether an extent's segments must be on different nodes.
+     * @return bytes, negative if not everything can be rebuilt, or {@link #TOO_FEW_UNITS}.
      */
     long left(final int pool, final int tier, final boolean nodesApart) {
         final int width = Math.max(1, pools.width(pool, tier));
@@ -195,7 +198,7 @@ final class RebuildRoom {
             takers += takes ? 1 : 0;
             units += gone < end - start ? 1 : 0;
             if (gone == 0) {
-                // Else the extents that lost a segment here have no other on this node: its room is apart in any case.
+                // A node with a lost chunk holds no sibling of the lost segments, so its free space is always usable.
                 sort(roomiest, roomHere, width - 1);
                 sort(fullest, heldHere, width - 1);
             }
@@ -227,17 +230,19 @@ final class RebuildRoom {
         return least;
     }
 
-    /** What is added to what may have to be rebuilt. */
+    /** Returns the safety margin added to the bytes that may need rebuilding. */
     static long margin(final long needed) {
         return needed / MARGIN;
     }
 
-    /** Room that was apart from the w - 1 roomiest. */
+    /**
+     * Returns the free bytes outside the w - 1 emptiest hosts in the last calculation, where w is the largest width.
+     */
     long roomApart() {
         return roomApart;
     }
 
-    /** Keeps the largest in order. */
+    /** Inserts a value into the descending list of the {@code count} largest values. */
     private static void sort(final long[] largest, final long each, final int count) {
         long value = each;
         for (int i = 0; i < count && value > largest[count - 1]; i++) {

@@ -7,13 +7,16 @@ import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.SpaceClass;
 
 /**
- * What new data may take while whichever failure domain is lost can be rebuilt.
+ * Computes how much new data fits while the loss of any one failure domain can still be rebuilt (feature level 2).
  *
- * <p>Finding it takes a look at all chunks. It is remembered, for whatever comes or goes changes it by at most three times as much, and for two widths: a command that
- * asks for wider extents may be refused again and again.
+ * <p>This scans all chunks, so the result is cached. It yields a lower bound later, because a space change shifts it by
+ * at most three times its size. Two widths are cached, because requests for wider extents may be refused repeatedly.
  */
 final class WorstLoss {
-    /** Of each tier of a pool: what may be taken, and when that was found; then the same for the width before. */
+    /**
+     * Cache fields per pool and tier: the result, and the counters and widths for which it was computed. A second set
+     * follows for the previous widths.
+     */
     private static final int LEFT = 0;
 
     private static final int MOVED = 1;
@@ -22,7 +25,10 @@ final class WorstLoss {
     private static final int KNOWN = 4;
     private static final int STRIDE = 2 * KNOWN;
 
-    /** A byte that comes to a chunk takes one of the room apart, and may have to be rebuilt there, with a margin. */
+    /**
+     * The most that one allocated byte can change the result: it uses a free byte, may need rebuilding, and adds to the
+     * margin.
+     */
     private static final int CHANGE = 3;
 
     private final TopologyOrder order;
@@ -48,7 +54,10 @@ final class WorstLoss {
         known = new long[pools.capacity() * SpaceClass.TIERS * STRIDE];
     }
 
-    /** The widest or the narrowest extent is another one: what is known of these widths stands first. */
+    /**
+     * Swaps the two cache entries after the widest or narrowest width has changed, and invalidates the first unless it
+     * matches the new widths.
+     */
     void widened(final int pool, final int tier) {
         final int at = (pool * SpaceClass.TIERS + tier) * STRIDE;
         for (int i = at; i < at + KNOWN; i++) {
@@ -67,10 +76,9 @@ final class WorstLoss {
     }
 
     /**
-     * What is known without a look at the chunks.
+     * Returns a lower bound on {@link #left} from the cache, or {@link Long#MIN_VALUE} if the cache is invalid.
      *
-     * @param sum pool's row times {@link SpaceClass#TIERS}, plus the tier's code.
-     * @return bytes that new data may take; it may be more. {@link Long#MIN_VALUE}: nothing is known.
+     * @param sum the pool's row times {@link SpaceClass#TIERS}, plus the tier.
      */
     long known(final int sum) {
         final int at = sum * STRIDE;
@@ -82,10 +90,9 @@ final class WorstLoss {
     }
 
     /**
-     * What new data may take.
+     * Returns the result of {@link #find}, from the cache if nothing has changed.
      *
-     * @param nodesApart whether no two segments of an extent share a node.
-     * @return bytes; {@link Long#MAX_VALUE} where no loss can be rebuilt.
+     * @param nodesApart whether an extent's segments must be on different nodes.
      */
     long left(final int pool, final int tier, final Level level, final boolean nodesApart) {
         final int sum = pool * SpaceClass.TIERS + tier;
@@ -100,9 +107,10 @@ final class WorstLoss {
     }
 
     /**
-     * What may be taken whichever domain is lost. Where none that takes segments can be rebuilt, nothing is kept.
+     * Computes the bytes that new data can use while any one domain can still be rebuilt.
      *
-     * @return bytes, negative: too much is taken already; {@link Long#MAX_VALUE}: nothing is kept.
+     * @return a negative value if the limit is already exceeded, or {@link Long#MAX_VALUE} if no eligible domain can be
+     *     rebuilt, so that no headroom is kept.
      */
     long find(final int pool, final int tier, final Level level, final boolean nodesApart) {
         least = Long.MAX_VALUE;
@@ -112,7 +120,7 @@ final class WorstLoss {
         }
         final long roomApart = rebuild.roomApart();
         rebuild.sum(pool, tier, nodesApart);
-        // Most others are better than the heaviest at a glance.
+        // Start with the heaviest domain, so that a cheap bound rules out most others.
         consider(heaviest(pool, tier, level), pool, tier, level, nodesApart, roomApart);
         for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end(start, level)) {
             consider(start, pool, tier, level, nodesApart, roomApart);

@@ -1,6 +1,6 @@
 /**
- * How much new data could take by the rules of released versions. Logs that they wrote are decided again by these; nothing else is, so a reader of today's placement may pass by.
- * Called through {@code candidate.FormerLimit}.
+ * The rebuild headroom rules of feature levels 1 and 2, kept so that logs at those levels replay identically. Placement
+ * at later levels does not use them. They are called through {@code candidate.FormerLimit}.
  */
 @NullMarked
 package io.stowage.engine.former;

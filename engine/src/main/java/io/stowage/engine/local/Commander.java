@@ -44,9 +44,10 @@ import org.agrona.sbe.MessageDecoderFlyweight;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
- * Sends one command at a time to an engine and keeps its reply. A subclass says how a frame gets there.
+ * Sends one command at a time to an engine and keeps its reply. A subclass provides the transport.
  *
- * <p>A command of fixed fields is one method, which returns the result. A command with rows or many fields is begun, filled and submitted:
+ * <p>A command with fixed fields is one method, which returns the result. A command with rows or many fields is begun,
+ * filled in and submitted:
  *
  * <pre>{@code
  * final ReserveForAllocationWriter request = commander.allocation(sender, version);
@@ -54,7 +55,7 @@ import org.agrona.sbe.MessageEncoderFlyweight;
  * commander.submit(request.encodedLength());
  * }</pre>
  *
- * <p>Any other message goes the same way with {@link #begin}. Allocates nothing, except for names. Not thread-safe.
+ * <p>Use {@link #begin} for any other message. Frequent commands do not allocate. Not thread-safe.
  */
 public abstract class Commander {
 
@@ -90,18 +91,18 @@ public abstract class Commander {
     private long correlationId;
     private long sessionId;
 
-    /** A commander that does not know its cluster yet. */
+    /** Creates a commander with no cluster ID; see {@link #cluster}. */
     protected Commander() {}
 
-    /** Brings the frame at offset 0 to the engine, and passes its reply to {@link #keepReply} before it returns. */
+    /** Delivers the frame at offset 0 to the engine, and passes the reply to {@link #keepReply} before returning. */
     protected abstract void exchange(long session, DirectBuffer frame, int length);
 
-    /** Copies a reply, which is the last one from now on. */
+    /** Stores a copy of a reply as the last reply. */
     protected final void keepReply(final DirectBuffer source, final int offset, final int length) {
         reply.putBytes(0, source, offset, length);
     }
 
-    /** Sets the cluster that commands name. */
+    /** Sets the cluster ID that is written into commands. */
     public final void cluster(final long high, final long low) {
         clusterHigh = high;
         clusterLow = low;
@@ -109,7 +110,7 @@ public abstract class Commander {
 
     // ---- Any command
 
-    /** Holds the command that was begun last, at offset 0. */
+    /** Returns the buffer that holds the most recently begun command at offset 0. */
     public final UnsafeBuffer buffer() {
         return buffer;
     }
@@ -121,7 +122,7 @@ public abstract class Commander {
         return encoder;
     }
 
-    /** Fills in the header of a command, under the next correlation id. */
+    /** Fills in a command's header with the cluster ID, the sender and the next correlation ID. */
     public final void address(final CommandHeaderEncoder header, final Sender sender) {
         sessionId = sender.sessionId();
         header.clusterHigh(clusterHigh)
@@ -132,18 +133,20 @@ public abstract class Commander {
                 .role(sender.role());
     }
 
-    /** Sends the command that was begun last; the length is without the SBE header, as encoders and writers give it. */
+    /**
+     * Sends the most recently begun command. The length excludes the SBE header, as returned by encoders and writers.
+     */
     public final ResultCode submit(final int encodedLength) {
         return send(sessionId, buffer, BODY_OFFSET + encodedLength);
     }
 
-    /** Sends a whole frame that was written elsewhere. */
+    /** Sends a complete frame that the caller has encoded, and returns the result. */
     public final ResultCode send(final long session, final DirectBuffer frame, final int length) {
         exchange(session, frame, length);
         return replyHeader.result();
     }
 
-    /** Fails unless the result, which is that of the last command, is OK. */
+    /** Throws {@link IllegalStateException} unless the given result of the last command is OK. */
     public final void require(final ResultCode result) {
         if (result != ResultCode.OK) {
             throw new IllegalStateException("command " + Frame.templateId(buffer, 0) + " was answered " + result + " / "
@@ -151,7 +154,7 @@ public abstract class Commander {
         }
     }
 
-    /** The correlation id of the command that was begun last. */
+    /** Returns the correlation ID of the most recently begun command. */
     public final long correlationId() {
         return correlationId;
     }
@@ -166,17 +169,19 @@ public abstract class Commander {
 
     // ---- The last reply; valid until the next command
 
-    /** The frame, at offset 0. */
+    /** Returns the last reply's frame, at offset 0. */
     public final DirectBuffer reply() {
         return reply;
     }
 
-    /** Which message it is. A command that is refused as a whole may get a plain {@code CommandReply}. */
+    /**
+     * Returns the last reply's template ID. A command that is refused as a whole may get a plain {@code CommandReply}.
+     */
     public final int replyTemplateId() {
         return replyMessageHeader.templateId();
     }
 
-    /** Wraps a decoder around it, or fails if it is another message. */
+    /** Wraps a decoder around the last reply. Throws {@link IllegalStateException} if the reply is of another type. */
     public final <D extends MessageDecoderFlyweight> D reply(final D decoder) {
         if (replyTemplateId() != decoder.sbeTemplateId()) {
             throw new IllegalStateException("the reply is message " + replyTemplateId() + ", not "
@@ -186,24 +191,24 @@ public abstract class Commander {
         return decoder;
     }
 
-    /** The id that a chunk was registered under; 0: it was refused. */
+    /** Returns the chunk ID in the reply to {@link #registerChunk}, or 0 if the registration was refused. */
     public final int registeredChunk() {
         return replyTemplateId() == RegisterChunkReplyDecoder.TEMPLATE_ID
                 ? (int) reply(new RegisterChunkReplyDecoder()).chunk()
                 : 0;
     }
 
-    /** The fence that a keepalive was given. */
+    /** Returns the fence in the reply to a keepalive. */
     public final long fence() {
         return reply(alive).fence();
     }
 
-    /** The answer to an {@link #allocation}. */
+    /** Returns the reply to an {@link #allocation}. */
     public final ReserveForAllocationReplyDecoder allocated() {
         return reply(allocated);
     }
 
-    /** The answer to a {@link #reposition}. */
+    /** Returns the reply to a {@link #reposition}. */
     public final ReserveForRepositionReplyDecoder repositioned() {
         return reply(repositioned);
     }
@@ -229,7 +234,7 @@ public abstract class Commander {
         return submit(node.encodedLength());
     }
 
-    /** Registers a chunk; an empty pool is the default one. Its id is {@link #registeredChunk()}. */
+    /** Registers a chunk; an empty pool name means the default pool. {@link #registeredChunk()} then returns its ID. */
     public final ResultCode registerChunk(
             final Sender sender,
             final IpAddresses.Words ip,
@@ -244,28 +249,28 @@ public abstract class Commander {
                 .encodedLength());
     }
 
-    /** Isolates a chunk, or lets it back. */
+    /** Isolates a chunk, or ends its isolation. */
     public final ResultCode isolate(final Sender sender, final int chunk, final boolean on) {
         return submit(begin(isolate, sender).chunk(chunk).on(bool(on)).encodedLength());
     }
 
-    /** Puts a node into maintenance without an end, or takes it out. */
+    /** Puts a node into maintenance with no deadline, or takes it out. */
     public final ResultCode maintenance(final Sender sender, final int node, final boolean on) {
         return submit(
                 begin(new MaintenanceEncoder(), sender).node(node).on(bool(on)).encodedLength());
     }
 
-    /** Starts to remove a chunk. */
+    /** Starts draining a chunk for removal. */
     public final ResultCode removeChunk(final Sender sender, final int chunk) {
         return submit(begin(new RemoveChunkEncoder(), sender).chunk(chunk).encodedLength());
     }
 
-    /** Keeps a chunk that was being removed. */
+    /** Cancels a chunk's removal. */
     public final ResultCode cancelRemoval(final Sender sender, final int chunk) {
         return submit(begin(new CancelRemovalEncoder(), sender).chunk(chunk).encodedLength());
     }
 
-    /** Forgets a chunk that was being removed. */
+    /** Deletes a drained chunk and, if {@code withNode}, its node if that has no other chunk. */
     public final ResultCode completeRemoval(final Sender sender, final int chunk, final boolean withNode) {
         return submit(begin(new CompleteRemovalEncoder(), sender)
                 .chunk(chunk)
@@ -273,7 +278,7 @@ public abstract class Commander {
                 .encodedLength());
     }
 
-    /** Forgets an extent manager. */
+    /** Removes an extent manager with its reported and reserved space. */
     public final ResultCode removeEm(final Sender sender, final int em) {
         return submit(begin(removeEm, sender).em(em).encodedLength());
     }
@@ -283,7 +288,10 @@ public abstract class Commander {
         return begin(spaceQuery, sender).chunk(chunk);
     }
 
-    /** The space of a chunk, a row for each tier; fails if the query is refused. */
+    /**
+     * Queries a chunk's space, and returns one row per tier. Throws {@link IllegalStateException} if the query is
+     * refused.
+     */
     public final SpaceReplyDecoder.RowsDecoder space(final Sender sender, final int chunk) {
         require(submit(spaceQuery(sender, chunk).encodedLength()));
         return reply(space).rows();
@@ -291,7 +299,10 @@ public abstract class Commander {
 
     // ---- Chunks
 
-    /** Begins a keepalive of the sender's chunk, with the newest fence that it had before it measured; -1: none. */
+    /**
+     * Begins a keepalive for the sender's chunk. {@code fence} is the latest one received before measuring, or -1 if
+     * there is none.
+     */
     public final KeepAliveWriter keepAlive(final Sender sender, final long fence) {
         address(keepAlive.wrap(buffer, sender.id(), fence).header(), sender);
         return keepAlive;
@@ -299,12 +310,12 @@ public abstract class Commander {
 
     // ---- Extent managers
 
-    /** Makes an extent manager known with its incarnation. */
+    /** Connects an extent manager with the sender's ID and incarnation. */
     public final ResultCode connectEm(final Sender sender) {
         return submit(begin(connectEm, sender).encodedLength());
     }
 
-    /** An extent manager is alive, and has nothing else to say. */
+    /** Sends an empty heartbeat for an extent manager. */
     public final ResultCode heartbeat(final Sender sender) {
         begin(heartbeat, sender).quotasCount(0);
         heartbeat.unusableCount(0);
@@ -324,7 +335,7 @@ public abstract class Commander {
         return reposition;
     }
 
-    /** Begins to give back places of new segments, or (rx) destinations of repositions. */
+    /** Begins a release of reservations for new segments or, if {@code isRx}, for reposition destinations. */
     public final FreeWriter free(
             final Sender sender,
             final boolean isRx,
@@ -356,13 +367,13 @@ public abstract class Commander {
                 .encodedLength());
     }
 
-    /** Begins changes of reported rows. */
+    /** Begins a delta, which corrects the last space report. */
     public final SpaceRowsWriter delta(final Sender sender, final long version) {
         address(spaceRows.wrap(buffer, true, version), sender);
         return spaceRows;
     }
 
-    /** Begins a list of segments that are gone (removal), or that became thin. */
+    /** Begins a list of segments that were removed, if {@code isRemoval}, or else became thin. */
     public final SegmentRowsWriter segments(final Sender sender, final boolean isRemoval, final long version) {
         address(segmentRows.wrap(buffer, isRemoval, version), sender);
         return segmentRows;

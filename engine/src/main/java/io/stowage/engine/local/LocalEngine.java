@@ -13,8 +13,9 @@ import io.stowage.engine.state.RulesLevel;
 import org.agrona.DirectBuffer;
 
 /**
- * An engine in the caller's thread, without wire and journal. Each entry gets the next position of a log, and the time of a clock that moves only when
- * it is told, so the same calls give the same replies. Allocates nothing after its start. Not thread-safe.
+ * Runs an engine on the caller's thread, without network or journal. Each entry gets the next log position and the time
+ * of a manual clock, so the same calls give the same replies. It does not allocate in the steady state. Not
+ * thread-safe.
  *
  * <pre>{@code
  * try (LocalEngine local = new LocalEngine(new Engine(limits, RulesLevel.NEWEST), nowMs).start(high, low, seed)) {
@@ -33,9 +34,9 @@ public final class LocalEngine extends Commander implements ReplySink, AutoClose
     private long nowMs;
     private long replyCount;
 
-    /** Sees what goes into the engine and what comes out; buffers are valid during the call only. */
+    /** Observes the engine's log entries, replies and events. Buffers are valid only during the call. */
     public interface Observer extends ReplySink {
-        /** An entry is about to be applied: what a journal would hold. Queries are no entries. */
+        /** Called before an entry is applied, with the data that a journal would store. Not called for queries. */
         default void onEntry(
                 final long position,
                 final long timestampMs,
@@ -51,20 +52,23 @@ public final class LocalEngine extends Commander implements ReplySink, AutoClose
                 final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {}
     }
 
-    /** Takes over an engine, empty or with a state, and closes it in the end. The time is in ms since 1970. */
+    /**
+     * Wraps an engine, empty or not, and takes over closing it. {@code nowMs} is the clock's initial value in epoch
+     * milliseconds.
+     */
     public LocalEngine(final Engine engine, final long nowMs) {
         this.engine = engine;
         this.nowMs = nowMs;
         cluster(engine.clusterHigh(), engine.clusterLow());
     }
 
-    /** Sets the one observer. */
+    /** Sets the observer, replacing any previous one. */
     public LocalEngine observe(final Observer newObserver) {
         observer = newObserver;
         return this;
     }
 
-    /** Gives an empty engine its cluster. */
+    /** Initializes an empty engine with a cluster ID and a random seed. */
     public LocalEngine start(final long clusterHigh, final long clusterLow, final long seed) {
         cluster(clusterHigh, clusterLow);
         hostEntry(blank(new ClusterStartEncoder())
@@ -75,34 +79,36 @@ public final class LocalEngine extends Commander implements ReplySink, AutoClose
         return this;
     }
 
-    /** Replaces the state by a snapshot, which fills the buffer. The clock stays as it is. */
+    /** Replaces the state with a snapshot, which must fill the whole buffer. The clock is unchanged. */
     public void load(final DirectBuffer snapshot) {
         engine.load(snapshot, 0, snapshot.capacity());
         cluster(engine.clusterHigh(), engine.clusterLow());
     }
 
-    /** The engine itself, to look at. */
+    /** Returns the underlying engine, for inspection. */
     public Engine engine() {
         return engine;
     }
 
-    /** The time of the next entry, ms since 1970. */
+    /** Returns the timestamp that the next entry will get, in epoch milliseconds. */
     public long nowMs() {
         return nowMs;
     }
 
-    /** Moves the clock, back if negative. The engine learns of it with the next entry. */
+    /**
+     * Advances the clock, or sets it back if {@code ms} is negative. The engine sees the new time with the next entry.
+     */
     public void pass(final long ms) {
         nowMs += ms;
     }
 
-    /** Moves the clock, and lets the engine do what is due. */
+    /** Advances the clock and applies a tick, which runs timeouts and periodic work. */
     public void tick(final long ms) {
         pass(ms);
         hostEntry(blank(tick).encodedLength());
     }
 
-    /** Raises the level of the rules. */
+    /** Raises the feature level. */
     public void raiseLevel(final int level) {
         hostEntry(blank(new RaiseLevelEncoder())
                 .release(RulesLevel.release(level))
@@ -110,20 +116,20 @@ public final class LocalEngine extends Commander implements ReplySink, AutoClose
                 .encodedLength());
     }
 
-    /** Ends a session; 0: all of them. */
+    /** Closes a session, or all sessions if the ID is 0. */
     public void closeSession(final long sessionId) {
         hostEntry(blank(sessionClosed).sessionId(sessionId).encodedLength());
     }
 
     /**
-     * Sends the command that was begun last, and hands what the engine says to a sink, without a copy. It is not kept, and the observer sees only the
-     * entry. For what is timed.
+     * Sends the most recently begun command, and passes replies and events to a sink without copying, for benchmarks.
+     * The reply is not stored, and the observer sees only the entry.
      */
     public void submit(final int encodedLength, final ReplySink sink) {
         dispatch(sessionId(), buffer(), MessageHeaderEncoder.ENCODED_LENGTH + encodedLength, sink);
     }
 
-    /** Applies a frame as an entry of the log, whatever it holds and however often it is answered. */
+    /** Applies any frame as a log entry, without checking its type or the number of replies. */
     public void apply(final long sessionId, final DirectBuffer frame, final int length) {
         apply(sessionId, frame, length, this);
     }

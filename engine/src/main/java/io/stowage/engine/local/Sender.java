@@ -2,14 +2,14 @@ package io.stowage.engine.local;
 
 import io.stowage.codecs.Role;
 
-/** Who sends a command, and over which session. Mutable, so that a restart makes no garbage. */
+/** The identity and session under which a command is sent. It is mutable so that a restart does not allocate. */
 public final class Sender {
     private final Role role;
     private int id;
     private long incarnation;
     private long sessionId;
 
-    /** A sender; the id is that of an extent manager or chunk, and 0 for the others. */
+    /** Creates a sender. The ID is that of an extent manager or chunk, or 0 for other roles. */
     public Sender(final Role role, final int id, final long incarnation, final long sessionId) {
         this.role = role;
         this.id = id;
@@ -23,28 +23,26 @@ public final class Sender {
         sessionId = newSessionId;
     }
 
-    /** From now on it speaks for an extent manager or chunk, as an operator may; 0: for itself. */
+    /** Sets the extent manager or chunk on whose behalf an operator sends commands, or 0 for none. */
     public Sender actFor(final int otherId) {
         id = otherId;
         return this;
     }
 
-    /** Its role. */
     public Role role() {
         return role;
     }
 
-    /** The extent manager or chunk that it is, or speaks for; 0: none. */
+    /** Returns the ID of the extent manager or chunk that this sender is or acts for, or 0 if none. */
     public int id() {
         return id;
     }
 
-    /** How often it was started. */
+    /** Returns the incarnation, which increases with each restart. */
     public long incarnation() {
         return incarnation;
     }
 
-    /** Its session. */
     public long sessionId() {
         return sessionId;
     }

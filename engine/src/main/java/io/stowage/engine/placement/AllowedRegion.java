@@ -9,7 +9,10 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import org.jspecify.annotations.Nullable;
 
-/** What the next segment may be chosen from: of its pool all but the excluded chunks, or what of that the preferred zone suggests. */
+/**
+ * Maintains the {@link Region} from which the next segment may be chosen: the pool without the excluded chunks,
+ * optionally narrowed by the preferred zone or to the critical nodes.
+ */
 final class AllowedRegion {
     private final ClusterTable cluster;
     private final ChunkTable chunks;
@@ -17,10 +20,10 @@ final class AllowedRegion {
     private final TopologyOrder order;
     private final Region region;
     private PlacementRequest request = new PlacementRequest();
-    /** Nodes are left out that the extent could do without. */
+    /** Whether non-critical nodes are currently excluded. */
     private boolean isConfined;
 
-    /** The critical nodes, where all between them is left out. */
+    /** The critical nodes to which every region is restricted, or null if that restriction is off. */
     private @Nullable CriticalNodes critical;
 
     AllowedRegion(final Tables tables, final TopologyOrder order, final Region region) {
@@ -31,14 +34,14 @@ final class AllowedRegion {
         this.region = region;
     }
 
-    /** Starts a request, for which the whole pool is allowed. */
+    /** Starts a request, allowing its whole pool except the excluded chunks. */
     void begin(final PlacementRequest asked) {
         request = asked;
         critical = null;
         all();
     }
 
-    /** Starts an extent, or the same one again. */
+    /** Removes any zone or critical-node restriction, before an extent is placed or retried. */
     void startAgain() {
         if (request.preferredZone() != RowTable.NONE || isConfined) {
             release();
@@ -52,8 +55,9 @@ final class AllowedRegion {
     }
 
     /**
-     * Allows critical nodes alone, where there are enough for all segments: any of them will do then, and what is preferred decides. False where
-     * the others cannot be left out: below level 4, beside a preferred zone or very many others.
+     * Restricts the region to the critical nodes, when there are enough for all segments, so that the preferences
+     * choose among them. Returns false if that is impossible: below feature level 4, with a preferred zone or too many
+     * nodes to exclude.
      */
     boolean confineTo(final CriticalNodes needed) {
         final int others = needed.others();
@@ -74,7 +78,7 @@ final class AllowedRegion {
         return true;
     }
 
-    /** Allows the whole pool again; false where no more is allowed by that. */
+    /** Lifts the restriction to critical nodes. Returns false if there was none. */
     boolean widen() {
         final boolean isWidened = isConfined;
         if (isWidened) {
@@ -83,7 +87,10 @@ final class AllowedRegion {
         return isWidened;
     }
 
-    /** Where the next segment should stand by the zone that is preferred: a scope of {@link PlacementTrace}. */
+    /**
+     * Returns the {@link PlacementTrace} scope for the next segment, based on how many segments the preferred zone
+     * already has.
+     */
     int scope(final Spread spread, final int preferred) {
         final int zone = request.preferredZone();
         if (zone == RowTable.NONE) {
@@ -104,7 +111,7 @@ final class AllowedRegion {
                 && nodes.zone(chunks.node(preferred)) != zone;
     }
 
-    /** Allows what of the pool lies in a scope by the preferred zone. */
+    /** Restricts the region to a scope: the preferred zone, the other zones, or the whole pool. */
     void confine(final int scope) {
         final int from = order.startOfZone(request.pool(), request.preferredZone());
         final int to = order.endOfZone(request.pool(), request.preferredZone());
@@ -118,12 +125,12 @@ final class AllowedRegion {
         }
     }
 
-    /** Allows the whole pool. */
+    /** Allows the whole pool, subject to the same exclusions as {@link #only}. */
     void all() {
         only(order.poolStart(request.pool()), order.poolEnd(request.pool()));
     }
 
-    /** Allows an interval. */
+    /** Allows a position range, except for excluded chunks and any restriction to critical nodes. */
     void only(final int from, final int to) {
         region.reset(request.pool(), from, to);
         for (int i = 0; i < request.excludedCount(); i++) {
@@ -137,7 +144,10 @@ final class AllowedRegion {
         }
     }
 
-    /** They are in no order, and fewer than twice the segments of an extent. */
+    /**
+     * Excludes everything outside the critical nodes. They are unsorted, but fewer than twice an extent's width, so a
+     * quadratic search is cheap.
+     */
     private void excludeAllBut(final CriticalNodes needed) {
         int last = 0;
         for (int i = 0; i < needed.count(); i++) {

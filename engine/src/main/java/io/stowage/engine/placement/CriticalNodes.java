@@ -10,30 +10,34 @@ import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 
 /**
- * The nodes that hold so much of the free room that every further extent needs them.
+ * Finds the <i>critical</i> nodes: those with so much of the pool's free space that every further extent must use them,
+ * or space is stranded.
  *
- * <p>Segments of an extent stand on nodes apart. With room for c(i) segments on node i, so many extents of r segments still fit: the largest N
- * with {@code sum of min(c(i), N) >= r * N}. A node with {@code c(i) >= N} is <i>critical</i>. Where an extent takes all critical nodes, or r of them, N - 1
- * extents fit behind it, whatever else it takes: N falls to N - 1 in the terms of the critical ones by itself, and the terms of the others that it takes fall by one, so
- * that the sum falls by no more than r, and r * N by r. Any other choice may strand room.
+ * <p>If node i has space for c(i) segments, the number of extents of width r that fit is the largest N with
+ * {@code sum of min(c(i), N) >= r * N}. A node is critical if {@code c(i) >= N}. If an extent uses all critical nodes,
+ * or r of them, N - 1 more extents still fit, whichever other nodes it uses: the terms of the critical nodes drop to N
+ * - 1 anyway, and those of the other chosen nodes drop by one, so the inequality holds for N - 1.
  *
- * <p>Where segments may share a node, chunks stand in for nodes; with strict spread, the domains that they must not share.
+ * <p>Chunks replace nodes if segments may share a node. With strict spread, the domains that segments must not share
+ * do.
  *
- * <p>Finding them takes a look at all chunks of the pool. Where there are none, the largest node has so much less room than N, and whatever comes or goes of a
- * segment's size moves the two by at most one towards each other: until as much has moved there are still none, and nobody looks.
+ * <p>The search scans all chunks of the pool, so a negative result is cached. Each segment added or removed moves N and
+ * the largest c(i) towards each other by at most one each, so no scan is needed until the gap could have closed.
  */
 final class CriticalNodes {
-    /** Segments may share a node. */
+    /** The level below nodes, used when segments may share a node. */
     static final int CHUNKS = TopologyOrder.NODE - 1;
 
     private static final int SLOT_BITS = 6;
 
-    /** Kinds of extents that are remembered. */
+    /** The number of cache entries, each for one kind of request. */
     private static final int KINDS = 1 << SLOT_BITS;
 
     private static final long MIXER = 0x9E37_79B9_7F4A_7C15L;
 
-    /** Of each kind: what it is, and until when there are none, by the changes of states and of space. */
+    /**
+     * Fields of a cache entry: the kind of request, and the state and space counters up to which no node is critical.
+     */
     private static final int KIND = 0;
 
     private static final int STATES = 1;
@@ -69,7 +73,7 @@ final class CriticalNodes {
     /**
      * Starts a request.
      *
-     * @param level that no two segments share, of {@link TopologyOrder}; {@link #CHUNKS}.
+     * @param level the {@link TopologyOrder} level whose domains no two segments may share, or {@link #CHUNKS}.
      */
     void begin(final PlacementRequest asked, final int level) {
         request = asked;
@@ -82,18 +86,14 @@ final class CriticalNodes {
         at = (int) ((kind * MIXER) >>> (Long.SIZE - SLOT_BITS)) * STRIDE;
     }
 
-    /**
-     * Whether there may be any for the next extent, as far as is known without a look at the chunks.
-     *
-     * @return false where there are certainly none.
-     */
+    /** Returns false if the cache proves that no node is critical for the next extent. Does not scan the chunks. */
     boolean mayBe() {
         return fill.moved(sum) >= none[at + MOVED]
                 || none[at + KIND] != kind
                 || none[at + STATES] != fill.stateChanges();
     }
 
-    /** Finds them, in the order of all chunks, but for those that have a segment of the extent already. */
+    /** Finds the critical nodes that have no segment of the extent yet, and returns their number. */
     int find(final Spread spread) {
         measure();
         final long fitting = FittingExtents.count(rooms, nodes, request.width());
@@ -116,7 +116,10 @@ final class CriticalNodes {
         return count;
     }
 
-    /** As long as less than half of the distance has come or gone, the largest node cannot be critical. */
+    /**
+     * Caches how long no node can be critical: until space changes reach half the gap between {@code fitting} and the
+     * largest node.
+     */
     private void remember(final long fitting) {
         long largest = 0;
         for (int node = 0; node < nodes && count == 0; node++) {
@@ -129,27 +132,29 @@ final class CriticalNodes {
     }
 
     /**
-     * Where one of them begins.
+     * Returns the first position of a critical node.
      *
-     * @param critical 0 to one less than there are.
-     * @return first position.
+     * @param critical an index below {@link #count}.
      */
     int start(final int critical) {
         return starts[critical];
     }
 
-    /** Position behind the last chunk of one that begins there. */
+    /** Returns the exclusive end position of the node, or other domain, that begins at {@code start}. */
     int end(final int start) {
         return apart == CHUNKS ? start + 1 : order.end(start, apart);
     }
 
-    /** Forgets one: the extent has a segment there. */
+    /** Removes a critical node from the list, once it has a segment of the extent or has been tried. */
     void drop(final int critical) {
         starts[critical] = starts[--count];
         starts[count] = starts[--nodes];
     }
 
-    /** Nodes with room that are not critical: their places follow those of the critical ones, until one of these is dropped. */
+    /**
+     * Returns the number of non-critical nodes with free space. Their indexes for {@link #start} follow those of the
+     * critical nodes, and change when one is dropped.
+     */
     int others() {
         return nodes - count;
     }

@@ -17,13 +17,16 @@ import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
 /**
- * Keeps an evacuation from giving up spread without need, from level 4 on. Where the placement's choice lowers the spread, a chunk that lowers it at
- * fewer levels gets the segment. If that chunk is only temporarily unavailable, the move waits: the source still has the segment, so nothing is at risk.
+ * Prevents an evacuation from reducing spread unnecessarily, from feature level 4 on. If the chosen destination reduces
+ * the spread, a chunk that does so at fewer levels gets the segment instead. If that chunk is temporarily unavailable,
+ * the move waits, which is safe because the source still has the segment.
  *
- * <p>Only the domains that would keep the spread are scanned, and only for a move that is about to lower it.
+ * <p>Only the domains that would preserve the spread are scanned, and only for a move that is about to reduce it.
  */
 final class EvacuationSpread {
-    /** One more level above those of {@link TopologyOrder}: the preferred zone's share of the segments. */
+    /**
+     * An extra level above those of {@link TopologyOrder}, which represents the preferred zone's share of the segments.
+     */
     private static final int ZONE_SHARE = TopologyOrder.ZONE + 1;
 
     private final ClusterTable cluster;
@@ -42,7 +45,7 @@ final class EvacuationSpread {
     private int tier;
     private boolean isAnyAway;
 
-    /** The spread is that of the move at hand, with its siblings. */
+    /** Creates the check. The caller fills {@code spread} with the siblings of the segment being moved. */
     EvacuationSpread(
             final Tables tables,
             final CandidateIndex index,
@@ -94,12 +97,18 @@ final class EvacuationSpread {
         return best;
     }
 
-    /** In the preferred zone a segment is meant to meet its siblings. */
+    /**
+     * Returns whether moving to the chunk reduces the spread at a level. Sharing the preferred zone with siblings is
+     * intended and does not count.
+     */
     private boolean loses(final int chunk, final int source, final int level, final boolean staysInZone) {
         return !(staysInZone && level == TopologyOrder.ZONE) && spread.meetsMore(chunk, source, level);
     }
 
-    /** Allows the domains that keep one level more than a chunk does. */
+    /**
+     * Allows the domains that preserve the spread at level {@code regained}, and at every level at which {@code chunk}
+     * preserves it.
+     */
     private void allow(final int source, final int chunk, final int regained, final boolean staysInZone) {
         allowed.begin(request);
         if (staysInZone) {
@@ -110,7 +119,10 @@ final class EvacuationSpread {
         }
     }
 
-    /** The best allowed chunk that takes the segment now; notes whether any would once it is back. */
+    /**
+     * Returns the best allowed chunk that can take the segment now, or {@code NONE}. Also records whether a temporarily
+     * unavailable one could.
+     */
     private int scan(final boolean isBelowHighWater) {
         isAnyAway = false;
         int best = RowTable.NONE;
@@ -136,7 +148,7 @@ final class EvacuationSpread {
                         || (health == Health.HEALTHY.value() && chunks.isolation(chunk) != 0));
     }
 
-    /** As operators see it: maintenance comes first. */
+    /** Returns whether the chunk's isolation is shown as SUBHEALTH. Maintenance takes precedence. */
     private boolean isIsolatedForHealth(final int chunk) {
         return chunks.isolation(chunk) != 0 && (chunks.isolation(chunk) & ChunkTable.MAINTENANCE_BIT) == 0;
     }
@@ -144,7 +156,7 @@ final class EvacuationSpread {
     private boolean hasSpace(final int chunk, final boolean isBelowHighWater) {
         final long bytes = request.segmentBytes();
         if (chunks.health(chunk) == Health.INITIALIZING.value()) {
-            // Only its first keepalive reports its tiers.
+            // Its tiers are unknown until its first keepalive, so use the raw capacity.
             return chunks.rawCapacityBytes(chunk) == 0 || chunks.rawCapacityBytes(chunk) >= bytes;
         }
         return chunks.offers(chunk, tier)
@@ -152,7 +164,7 @@ final class EvacuationSpread {
                 && (!isBelowHighWater || limits.staysBelowHighWater(chunk, tier, bytes));
     }
 
-    /** A free slot first, then the lower fill. */
+    /** Returns whether {@code chunk} is the better destination: by having a free slot, then by lower usage. */
     private boolean isBetter(final int chunk, final int other) {
         if (other == RowTable.NONE) {
             return true;
@@ -165,7 +177,10 @@ final class EvacuationSpread {
         return (double) space.allocated(chunk, tier) / space.capacity(chunk, tier);
     }
 
-    /** Whether a segment is safe on a chunk for a while. A failing disk counts even where the budget leaves its score whole. */
+    /**
+     * Returns whether a segment can safely stay on the chunk for a while. A failing disk is unsafe even if the budget
+     * has kept its score from being lowered.
+     */
     private boolean isSound(final int chunk) {
         return chunks.health(chunk) == Health.HEALTHY.value()
                 && !isIsolatedForHealth(chunk)

@@ -11,8 +11,8 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.SpaceClass;
 
 /**
- * Why a request cannot be granted: how many chunks are left after each {@link ChunkFilter}. A look at all chunks counts for all items of a
- * command: what a state filters is counted once for each pool, and the rooms are followed from item to item.
+ * Computes the <i>funnel</i> of a refused request: the number of chunks left after each {@link ChunkFilter}. The items
+ * of a command share the scans: state filters are counted once per pool, and free space is updated incrementally.
  */
 public final class FunnelCount {
     private final ChunkTable chunks;
@@ -44,13 +44,13 @@ public final class FunnelCount {
         states = new StateCounts(chunks, index);
     }
 
-    /** Counts nothing: for items that were granted. */
+    /** Sets all counts to zero, as reported for granted items. */
     public void clear() {
         registered = inPool = inUse = healthy = notIsolated = tier = space = spread = sharing = 0;
         isSeparable = false;
     }
 
-    /** Counts for a request as it stands, with the segments that were placed before it got stuck. */
+    /** Computes the counts for a request, taking into account the segments placed before it failed. */
     public void count(final PlacementRequest request) {
         states.count(request.pool(), SpaceClass.tier(request.spaceClass()));
         registered = chunks.count();
@@ -74,7 +74,10 @@ public final class FunnelCount {
         return space - region.countOutside(rooms, view, request.segmentBytes());
     }
 
-    /** Items that are alike have the same count, as long as nothing is granted between them. */
+    /**
+     * Counts the pool's chunks with space for a segment. The result is reused for equal items until something is
+     * granted.
+     */
     private int countSpace(final int pool, final int view, final long bytes) {
         if (countedAt != rooms.changes() || countedPool != pool || countedView != view || countedBytes != bytes) {
             countedAt = rooms.changes();
@@ -88,16 +91,14 @@ public final class FunnelCount {
     }
 
     /**
-     * Whether separation is what lacks: every chunk is excluded, or shares a node, or with strict spread a larger domain, with a
-     * segment placed already, so that more space would not help; or strict spread alone rules out a chunk with room.
-     *
-     * @return false if it is space.
+     * Returns true if the request lacks failure domains rather than space. That is the case if every eligible chunk is
+     * excluded or too close to a placed segment, or if strict spread alone rules out a chunk with space.
      */
     public boolean lacksDomain() {
         return (tier > 0 && !isSeparable) || sharing > 0;
     }
 
-    /** Writes the counts. */
+    /** Writes the counts to a reply. */
     public void encode(final FunnelEncoder target) {
         target.registered(registered)
                 .inPool(inPool)

@@ -12,20 +12,20 @@ import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 
 /**
- * What counts as the load of a chunk, by class and regime.
+ * Computes and compares the load of candidate chunks, which depends on the kind of segment:
  *
  * <pre>
- *  thick, rx       allocated / capacity, after placement
- *  thin            the same; where the tier of the pool is no longer ample, the larger of that and
- *                  nominal bytes / what they may reach by the oversubscription
+ *  thick, rx       allocated / capacity, including the new segment
+ *  thin            the same; if the pool's tier is above THIN_AMPLE_PPM, the larger of that and
+ *                  nominal bytes / oversubscription limit
  *  prioritized     on PERFORMANCE: prioritized bytes / their limit first, then as above
- *  recover,        the fewest running commands first, then as above
+ *  rebuild,        the fewest running commands first, then as above
  *  temporary
  * </pre>
  *
- * What is allocated, the segment and the capacity count in whole MiB. Where nothing else counts they are compared by products, which are
- * exact; all other ratios are doubles: IEEE 754 gives the same bits everywhere. Chunks of different sizes fill to the same ratio. The capacity of an ailing chunk
- * counts by its health score.
+ * Sizes are in whole MiB. Plain ratios are compared exactly by cross-multiplication; all others are doubles, which IEEE
+ * 754 makes deterministic. Chunks of different sizes thus fill to the same ratio. The capacity of a degraded chunk is
+ * scaled by its health score.
  */
 final class Load {
     private final ConfigTable config;
@@ -52,7 +52,7 @@ final class Load {
         views = index.views();
     }
 
-    /** Sets the measure for a request, in the regime of this moment. */
+    /** Selects the load measure for a request, based on the pool's current usage. */
     void begin(final PlacementRequest request) {
         tier = SpaceClass.tier(request.spaceClass());
         segmentBytes = request.segmentBytes();
@@ -68,21 +68,24 @@ final class Load {
                 <= ConfigTable.share(index.fill().capacity(pool, tier), config.value(Setting.THIN_AMPLE_PPM));
     }
 
-    /** Whether a chunk, after placement, is filled by no more than locality is worth. Nothing is worth an ailing disk. */
+    /**
+     * Returns whether a preferred chunk may be used: its disk is not degraded, and the segment leaves it within
+     * {@code LOCALITY_LOAD_PPM}.
+     */
     boolean isModerate(final int chunk) {
         final double filled = space.allocated(chunk, tier) + segmentBytes;
         return !disks.isAiling(chunk)
                 && filled / space.capacity(chunk, tier) * 1_000_000 <= config.value(Setting.LOCALITY_LOAD_PPM);
     }
 
-    /** Whether nothing but what is allocated counts. */
+    /** Returns whether the load is just allocated space divided by capacity. */
     boolean isPlain() {
         return !weighsRunning && !isPrioritized && !weighsNominal;
     }
 
     /**
-     * The better of two places where the load {@link #isPlain plain} is: the first unless the other has less. Without a branch that
-     * chance decides.
+     * Returns the less loaded of two positions, or the first on a tie. The load must be {@link #isPlain plain}. It
+     * avoids a branch, which would be unpredictable.
      */
     int lessLoaded(final int position, final int other) {
         return position
@@ -90,7 +93,10 @@ final class Load {
                         & -views.lessFilled(/* position= */ other, /* other= */ position, tier, segmentMib));
     }
 
-    /** Whether the chunk at one position is a better place than that at another, by their loads. */
+    /**
+     * Returns whether the chunk at {@code position} is less loaded than the one at {@code other}, by all criteria of
+     * the current request.
+     */
     boolean isLess(final int position, final double load, final int other, final double otherLoad) {
         if (weighsRunning || isPrioritized) {
             final int order =
@@ -109,7 +115,7 @@ final class Load {
                 : byRunning;
     }
 
-    /** Load of the chunk at a position after placement. */
+    /** Returns the load of the chunk at a position, including the new segment. */
     double of(final int position) {
         final double filled = views.filledShare(position, tier, segmentMib);
         return weighsNominal ? Math.max(filled, nominalShare(index.order().chunk(position))) : filled;

@@ -16,7 +16,7 @@ import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** Finds the chunk that takes a segment on the node where a volume is attached. */
+/** Chooses the chunk for a local replica, on the node where its volume is attached. */
 public final class LocalChunks {
     private final ClusterTable cluster;
     private final ConfigTable config;
@@ -41,19 +41,22 @@ public final class LocalChunks {
     }
 
     /**
-     * The fill below which balance takes no local replica off a chunk, parts per million. The gap to {@code LOCALITY_LOAD_PPM} keeps a fill that varies from
-     * moving replicas back and forth.
+     * Returns the usage below which balance moves no local replica off a chunk. The gap to {@code LOCALITY_LOAD_PPM}
+     * prevents fluctuating usage from moving replicas back and forth.
      */
     public static long keptPpm(final ConfigTable config) {
         return config.value(Setting.LOCALITY_LOAD_PPM) + config.value(Setting.BALANCE_START_PPM);
     }
 
-    /** The row of the node that a request names; {@link RowTable#NONE} if there is no such node, and below feature level 4. */
+    /**
+     * Returns the row of a request's local node, or {@link RowTable#NONE} if the ID is 0 or unknown, or the feature
+     * level is below 4.
+     */
     public int node(final long id) {
         return id == 0 || cluster.level() < RulesLevel.V0_4 ? RowTable.NONE : nodes.findById((int) id);
     }
 
-    /** Whether one of the request's existing segments is on a node. */
+    /** Returns whether any of the request's existing segments is on the node. */
     public boolean hasSegment(final PlacementRequest request, final int node) {
         for (int i = 0; i < request.existingCount(); i++) {
             if (chunks.node(request.existing(i)) == node) {
@@ -64,9 +67,9 @@ public final class LocalChunks {
     }
 
     /**
-     * The sound chunk of a node that is emptiest with the request's next segment, if it stays at or below {@code LOCALITY_LOAD_PPM}.
-     *
-     * @return row; {@link RowTable#NONE} also if the node has a segment of the extent already.
+     * Returns the row of the node's emptiest eligible, non-degraded chunk that stays within {@code LOCALITY_LOAD_PPM}
+     * with the new segment. Returns {@link RowTable#NONE} if there is none, or if the node already has a segment of the
+     * extent.
      */
     public int emptiest(final PlacementRequest request, final int node) {
         if (node == RowTable.NONE || hasSegment(request, node)) {

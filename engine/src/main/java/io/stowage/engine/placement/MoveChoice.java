@@ -24,12 +24,13 @@ import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
 /**
- * Chooses where a moved segment goes: of the chunks on which it meets no more of its siblings than now, by the best {@link Spread}, the emptiest. Nothing is drawn: unlike
- * new data, moves are meant to fill a chunk that has just joined. What finds no such chunk is placed as any other segment, and its {@link MovePurpose} says whether
- * that will do. {@code io.stowage.model.placement.MoveRules} says the same in lists.
+ * Chooses the destination of a moved segment: among the chunks that preserve the extent's spread, the emptiest one with
+ * the best {@link Spread}. There is no random draw because, unlike new data, moves should fill a newly added chunk. If
+ * no chunk qualifies, the {@link MovePurpose} decides whether normal placement may be used.
+ * {@code io.stowage.model.placement.MoveRules} is the reference model.
  */
 public final class MoveChoice {
-    /** More than the error of a difference of two fills. */
+    /** A tolerance larger than the floating-point error in the difference of two fill ratios. */
     private static final double ROUNDING_PPM = 1e-6;
 
     private final ClusterTable cluster;
@@ -59,7 +60,7 @@ public final class MoveChoice {
     private int awaited;
     private Reason refusal = Reason.NONE;
 
-    /** Takes the memory; the predicate tells whether the move at hand gets a slot at a chunk. */
+    /** Creates the chooser. {@code hasSlot} tests whether the current move can get a slot on a chunk row. */
     public MoveChoice(
             final Tables tables, final CandidateIndex index, final Placement placement, final IntPredicate hasSlot) {
         cluster = tables.cluster;
@@ -84,10 +85,11 @@ public final class MoveChoice {
     }
 
     /**
-     * Chooses the destination; the placement has begun the extent.
+     * Chooses the destination. {@link Placement#beginExtent} must have been called.
      *
-     * @param from row of the chunk that has the segment.
-     * @return row, or {@link RowTable#NONE}: then {@link #awaited} or {@link #refusal} says why, or else the placement.
+     * @param from the source chunk's row.
+     * @return the destination's row, or {@link RowTable#NONE}; the cause is then in {@link #awaited}, {@link #refusal}
+     *     or the placement.
      */
     public int choose(final PlacementRequest asked, final int from, final MovePurpose why) {
         begin(asked, from, why);
@@ -108,7 +110,11 @@ public final class MoveChoice {
         return disks.score(source) == 0 && cluster.level() >= RulesLevel.V0_4 ? leaveFailingDisk() : refuseBalance();
     }
 
-    /** Targets come from sums, and may not suit this segment. Any chunk will do that does not fail, keeps the spread and stays below high water. */
+    /**
+     * Chooses a destination for a segment on a failing disk, ignoring the targets, which may not suit this segment. Any
+     * chunk qualifies that is not failing or excluded from balance, preserves the spread and stays below the high-water
+     * mark.
+     */
     private int leaveFailingDisk() {
         allowKeepingSpread();
         int best = RowTable.NONE;
@@ -133,10 +139,10 @@ public final class MoveChoice {
     }
 
     /**
-     * As {@link #choose}, but only a chunk that stays below high water, and is in a preferred zone that lacks its share or spreads the extent better: at the
-     * highest level at which there is one.
+     * Like {@link #choose}, but for spread repair. The destination must stay below the high-water mark, and either be
+     * in a preferred zone that lacks its share, or improve the spread at the highest possible level.
      *
-     * @param local the chunk on the volume's node, which is taken if it qualifies; or {@link RowTable#NONE}.
+     * @param local the chunk on the volume's node, which is used if it qualifies, or {@link RowTable#NONE}.
      */
     public int chooseForSpread(final PlacementRequest asked, final int from, final int local) {
         begin(asked, from, MovePurpose.OWN);
@@ -165,7 +171,7 @@ public final class MoveChoice {
     private int placeForSpread(final int local) {
         final int found = searchAllowed();
         final int best = found == RowTable.NONE ? awaited : found;
-        // Only if it spreads the extent as well as the best one does, or the segment would move again.
+        // The local chunk must spread the extent as well as the best one, or the segment would move again.
         if (local != RowTable.NONE
                 && best != RowTable.NONE
                 && whole.contains(order.position(local))
@@ -178,9 +184,9 @@ public final class MoveChoice {
     }
 
     /**
-     * As {@link #choose}, but only the chunk on the volume's node, and only if that keeps the spread and the preferred zone's share.
+     * Like {@link #choose}, but for a locality move, which must preserve the spread and the preferred zone's share.
      *
-     * @param local that chunk, or {@link RowTable#NONE}.
+     * @param local the chunk on the volume's node, which is the only possible destination, or {@link RowTable#NONE}.
      */
     public int chooseForLocality(final PlacementRequest asked, final int from, final int local) {
         begin(asked, from, MovePurpose.OWN);
@@ -192,7 +198,10 @@ public final class MoveChoice {
                 : refuse(Reason.MOVE_LOWERS_SPREAD);
     }
 
-    /** Whether balance may take a local replica off a chunk: its disk is degraded, or it stays full enough that locality will not bring one back. */
+    /**
+     * Returns whether balance may move a local replica off a chunk: its disk is degraded, or it remains too full for a
+     * locality move to bring one back.
+     */
     public boolean mayEvict(final PlacementRequest asked, final int from) {
         final int inTier = SpaceClass.tier(asked.spaceClass());
         final long left = loads.of(from, inTier) - loads.ofSegment(from, asked.spaceClass(), asked.segmentBytes());
@@ -200,7 +209,10 @@ public final class MoveChoice {
                 || left >= ConfigTable.share(space.capacity(from, inTier), LocalChunks.keptPpm(config));
     }
 
-    /** As {@link #choose}, off a full chunk that a drain needs: of the chunks with more free space the best by spread, health and free space. */
+    /**
+     * Like {@link #choose}, but frees space for a drain on a full chunk. Among the chunks with more free space, it
+     * picks the best by spread, then disk health, then free space.
+     */
     public int chooseToFreeSpace(final PlacementRequest asked, final int from) {
         begin(asked, from, MovePurpose.BALANCE);
         final boolean takesAny = pools.is(asked.pool(), tier, Feedback.MAY_LOWER_SPREAD);
@@ -241,12 +253,12 @@ public final class MoveChoice {
         }
     }
 
-    /** {@return the chunk that the move waits for, which lacks but a slot, or {@link RowTable#NONE}} */
+    /** {@return the row of the destination whose slot the move must wait for, or {@link RowTable#NONE}} */
     public int awaited() {
         return awaited;
     }
 
-    /** {@return why the segment stays where it is, or {@link Reason#NONE}} */
+    /** {@return why the last move was refused, or {@link Reason#NONE}} */
     public Reason refusal() {
         return refusal;
     }
@@ -281,7 +293,10 @@ public final class MoveChoice {
         return found;
     }
 
-    /** A move would rather wait for a chunk that does good than go to one that does not. */
+    /**
+     * Searches the current spread step for a destination. Waiting for a slot on a beneficial chunk is preferred to
+     * using another chunk.
+     */
     private int searchStep() {
         final int free = emptiestThatTakes(request.takesSlot());
         if (free != RowTable.NONE && doesGood(free)) {
@@ -298,7 +313,10 @@ public final class MoveChoice {
         return isUphill(free) ? refuse(Reason.MOVE_UPHILL) : free;
     }
 
-    /** The index knows neither the segment's size nor who waits for slots: a few are tried. */
+    /**
+     * Returns the emptiest chunk that can take the segment, or {@code NONE}. It tries several, because the index
+     * accounts for neither the segment's size nor clients waiting for slots.
+     */
     private int emptiestThatTakes(final boolean needsSlot) {
         for (int i = 0; i < RegionChoice.UNSURE_DRAWS / 2; i++) {
             final int position = emptiestIn(region, needsSlot);
@@ -326,7 +344,7 @@ public final class MoveChoice {
         return position;
     }
 
-    /** Tells whether it is worth while to try another segment of the chunk. */
+    /** Refuses a balance move, with a reason that shows whether another segment of the source is worth trying. */
     private int refuseBalance() {
         whole.reset(request.pool(), order.poolStart(request.pool()), order.poolEnd(request.pool()));
         final int position = emptiestIn(whole, false);
@@ -365,7 +383,7 @@ public final class MoveChoice {
         return RowTable.NONE;
     }
 
-    /** Of a chunk that keeps the spread. */
+    /** Returns whether a destination serves the move's purpose. It must already be known to preserve the spread. */
     private boolean doesGood(final int chunk) {
         if (isForSpread) {
             return staysBelowHighWater(chunk);
@@ -379,7 +397,7 @@ public final class MoveChoice {
         return !spread.meetsMore(chunk, source) && (!isZoneShort() || !isInZone(source) || isInZone(chunk));
     }
 
-    /** Whether the preferred zone lacks its share without this segment. */
+    /** Returns whether the preferred zone has less than its share of segments, not counting the one being moved. */
     private boolean isZoneShort() {
         return request.preferredZone() != RowTable.NONE
                 && spread.countInZone(request.preferredZone()) < PlacementRequest.shareOfZone(request.width());
@@ -393,7 +411,10 @@ public final class MoveChoice {
         return limits.staysBelowHighWater(chunk, tier, request.segmentBytes());
     }
 
-    /** Whether a chunk ends no fuller than the source; while balance searches, emptier by a margin. */
+    /**
+     * Returns whether the chunk will be no fuller than the source after the move. During a balance search it must be
+     * emptier by a margin.
+     */
     private boolean isDownhill(final int chunk) {
         final long weight = loads.ofSegment(source, request.spaceClass(), request.segmentBytes());
         final long marginPpm =
@@ -401,7 +422,10 @@ public final class MoveChoice {
         return fill(chunk, weight) + (double) marginPpm / ChunkLoads.WHOLE_PPM <= fill(source, -weight);
     }
 
-    /** Moves among chunks that are about as full are the extent manager's business; beyond that balance would undo them. */
+    /**
+     * Returns whether the chunk is more than {@code BALANCE_START_PPM} fuller than the source, so that balance would
+     * undo the move. Smaller differences are left to the extent manager.
+     */
     private boolean isUphill(final int chunk) {
         final double ppm = (fill(chunk, 0) - fill(source, 0)) * ChunkLoads.WHOLE_PPM;
         return ppm - (cluster.level() >= RulesLevel.V0_4 ? ROUNDING_PPM : 0) > config.value(Setting.BALANCE_START_PPM);

@@ -1,11 +1,19 @@
 package io.stowage.engine.placement;
 
-/** Why a segment is moved, in the order of urgency. Every rebuild comes before all of these. */
+/** The reason for a move, from least to most urgent. Rebuilds take priority over all of these. */
 public enum MovePurpose {
-    /** The plan has asked for it: only towards a chunk that should gain, and that ends no fuller than the source. */
+    /**
+     * Requested by the balance plan. The destination must be below its target, and end up no fuller than the source.
+     */
     BALANCE,
-    /** The extent manager has reasons of its own: to the chunk that it names, to a better spread, or to one that is hardly fuller. */
+    /**
+     * The extent manager's own decision. The destination is its preferred chunk, one with better spread, or one that is
+     * at most slightly fuller.
+     */
     OWN,
-    /** Its chunk takes no segments any more: to a chunk that should gain, else wherever a rebuild would go, as far as {@link EvacuationSpread} agrees. */
+    /**
+     * The source is no longer eligible. The destination is a chunk below its target, or else is chosen as for a
+     * rebuild, subject to {@link EvacuationSpread}.
+     */
     EVACUATION
 }

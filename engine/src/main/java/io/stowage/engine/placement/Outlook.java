@@ -12,23 +12,26 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 
-/** The room of each chunk of a pool for one kind of segment, as it is and as it may become. One look at the tables. */
+/**
+ * Computes each chunk's free space for one kind of segment under several assumptions, in one scan of the pool. It is
+ * used to decide whether a refused request could succeed later.
+ */
 final class Outlook {
-    /** What is assumed. */
+    /** An assumption under which free space is computed. */
     enum If {
         /** Nothing changes. */
         AS_IT_IS,
-        /** Silent and starting chunks keep alive. */
+        /** Unresponsive and starting chunks become healthy. */
         BACK,
-        /** What is {@link Unsettled} is free. */
+        /** All {@link Unsettled} space becomes free. */
         SETTLED,
-        /** Both: all that comes by itself. */
+        /** Both {@link #BACK} and {@link #SETTLED}: everything that waiting can achieve. */
         BACK_AND_SETTLED,
-        /** Beside that, there is no limit of oversubscription. */
+        /** Like {@link #BACK_AND_SETTLED}, and without the oversubscription limit. */
         UNSUBSCRIBED,
-        /** All is settled, and every chunk takes segments, whatever its state. */
+        /** Like {@link #SETTLED}, and every chunk is eligible regardless of its state. */
         ALL_USABLE,
-        /** Every chunk takes segments, and has room. */
+        /** Every chunk is eligible and has unlimited space. */
         ALL_EMPTY
     }
 
@@ -45,7 +48,7 @@ final class Outlook {
     private final TopologyOrder order;
     private final Unsettled unsettled;
 
-    // By position.
+    // Indexed by topology position.
     private final byte[] states;
     private final long[] now;
     private final long[] settled;
@@ -77,7 +80,7 @@ final class Outlook {
         for (int position = order.poolStart(request.pool()); position < order.poolEnd(request.pool()); position++) {
             final int chunk = order.chunk(position);
             if (isStarting(chunk)) {
-                // Only its first keepalive tells its tiers.
+                // Its tiers are unknown until its first keepalive.
                 final long raw = chunks.rawCapacityBytes(chunk);
                 states[position] = SILENT;
                 now[position] = settled[position] = unsubscribed[position] = raw == 0 ? Long.MAX_VALUE : raw;
@@ -89,7 +92,10 @@ final class Outlook {
         }
     }
 
-    /** Before level 3 a chunk may be starting for ever. */
+    /**
+     * Returns whether the chunk's first keepalive is expected soon. Always false below feature level 3, where that
+     * state has no timeout.
+     */
     private boolean isStarting(final int chunk) {
         return isAwaited(chunk, Health.INITIALIZING) && cluster.level() >= RulesLevel.V0_3;
     }
@@ -126,7 +132,7 @@ final class Outlook {
         }
     }
 
-    /** Room of the chunk at a position, bytes; zero or less: none. */
+    /** Returns the free bytes of the chunk at a position under an assumption. Zero or less means none. */
     long room(final int position, final If assumed) {
         final byte state = states[position];
         return switch (assumed) {
@@ -140,7 +146,7 @@ final class Outlook {
         };
     }
 
-    /** What is unsettled on the chunks that keep alive or are waited for, bytes. */
+    /** Returns the {@link Unsettled} bytes on chunks that are eligible or expected to return. */
     long unsettledBytes() {
         return unsettledBytes;
     }

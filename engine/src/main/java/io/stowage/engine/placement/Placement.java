@@ -18,18 +18,19 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Chooses the chunks of one extent, segment by segment: of the chunks with ample room below the high-water mark, else of those
- * with ample room, else of the rest; of these in the preferred zone while it lacks its share; there by the best {@link Spread}
- * that has anything; and of what is left the less loaded of a few candidates.
- *
- * <p>Candidates are drawn in proportion to their capacity: the power of a few random choices (Mitzenmacher, "The power of
- * two choices in randomized load balancing", 1996) on live counts, for chunks of different sizes (Wieder, "Balanced
- * allocations with heterogenous bins", 2007). An empty chunk so gets at most as many times its fair share as there are
+ * Chooses the chunks of an extent, one segment at a time. It prefers chunks with space for a whole extent below the
+ * high-water mark, then those with such space at all, then the rest. Within that group it prefers the requested zone
+ * until that has its share, then the best possible {@link Spread}. Finally it takes the least loaded of a few random
  * candidates.
  *
- * <p>A feasible request is never refused: what may be chosen next is known exactly, and as domains of one level do not overlap
- * and lie within those of the next, taking any feasible chunk never blocks a later one. What varies comes from the generator in the cluster's
- * row: the same log gives the same choice.
+ * <p>Candidates are drawn in proportion to their capacity and compared by current load. This is the power of two
+ * choices (Mitzenmacher, "The power of two choices in randomized load balancing", 1996) for unequal sizes (Wieder,
+ * "Balanced allocations with heterogenous bins", 2007). With d candidates, an empty chunk gets at most d times its fair
+ * share.
+ *
+ * <p>A feasible request is never refused: the set of allowed chunks is exact, and because failure domains are strictly
+ * nested, no feasible choice blocks a later segment. Randomness comes from the generator in the cluster table, so the
+ * same log gives the same choices.
  */
 public final class Placement {
     private static final int CHUNK_SPREAD = 0;
@@ -42,7 +43,7 @@ public final class Placement {
     private final CandidateIndex index;
     private final TopologyOrder order;
     private final AllowedRegion allowed;
-    /** What is allowed at the moment: each step takes its region out of it. */
+    /** The positions currently allowed. Each spread step derives its region from these. */
     private final Region whole;
 
     private final Region region;
@@ -78,24 +79,20 @@ public final class Placement {
         critical = new CriticalNodes(tables, index);
     }
 
-    /** Has every decision told, from now on. */
+    /** Sets the listener that traces each decision. */
     public void trace(final PlacementTrace listener) {
         trace = listener;
         choice.trace(listener);
     }
 
-    /**
-     * Starts a request, whose extents follow by {@link #beginExtent}.
-     *
-     * @param asked what every segment must fulfil.
-     */
+    /** Starts a request. Call {@link #beginExtent} next, for each of its extents. */
     public void begin(final PlacementRequest asked) {
         request = asked;
         index.prepare();
         choice.begin(asked);
         areNodesApart = config.value(Setting.MIN_SPREAD) != CHUNK_SPREAD;
         final int apart = levelApart();
-        // Where segments share some domains and not others, nobody knows which ones the next extent needs.
+        // With strict spread and fewer domains than segments, the critical domains cannot be determined.
         sparesRoom = cluster.level() >= RulesLevel.V0_2
                 && asked.width() > 1
                 && (!asked.strictSpread() || order.domains(asked.pool(), apart) >= asked.width());
@@ -105,7 +102,7 @@ public final class Placement {
         allowed.begin(asked);
     }
 
-    /** What no two segments of an extent share, as long as there are enough. */
+    /** Returns the level of the domains that an extent's segments must not share, provided that there are enough. */
     private int levelApart() {
         if (request.strictSpread()) {
             return request.preferredZone() == RowTable.NONE ? TopologyOrder.ZONE : TopologyOrder.RACK;
@@ -113,7 +110,7 @@ public final class Placement {
         return areNodesApart ? TopologyOrder.NODE : CriticalNodes.CHUNKS;
     }
 
-    /** Starts an extent of the request, in the regime of this moment: the existing segments count as placed. */
+    /** Starts the next extent of the request, using the pool's current usage. Existing segments count as placed. */
     public void beginExtent() {
         choice.beginExtent();
         startAgain();
@@ -122,16 +119,14 @@ public final class Placement {
     }
 
     /**
-     * Whether the extent that was begun is decided by the candidates' figures alone, as long as one is found. Else the tables of space must tell of
-     * every segment that was chosen before.
-     *
-     * @return false where the tables are asked too.
+     * Returns whether the candidate index alone decides the current extent, provided that it has a candidate. If not,
+     * all earlier grants must be written to the space tables first.
      */
     public boolean goesByCandidates() {
         return choice.goesByCandidates() && !isScarce;
     }
 
-    /** Forgets the segments that were placed since {@link #beginExtent}; the existing ones still count. */
+    /** Discards the segments placed since {@link #beginExtent}. Existing segments still count. */
     public void startAgain() {
         spread.clear(request.pool(), areNodesApart);
         for (int i = 0; i < request.existingCount(); i++) {
@@ -145,8 +140,8 @@ public final class Placement {
     }
 
     /**
-     * The level at which strict spread keeps the next segment apart from the others: the largest of which the pool has a domain
-     * without a segment. Where a zone is preferred, zones may be shared.
+     * Returns the level at which the next segment needs its own domain. With strict spread, this is the highest level
+     * with an unused domain in the pool, except that zones may be shared if one is preferred.
      */
     private int strictLevel() {
         int level = TopologyOrder.NODE;
@@ -160,10 +155,11 @@ public final class Placement {
     }
 
     /**
-     * Chooses the chunks of all segments of the extent that was begun: by the short way of {@link PlainExtent} where that goes, else by {@link #next}.
+     * Chooses the chunks for all segments of the current extent, using the {@link PlainExtent} fast path if possible
+     * and {@link #next} otherwise.
      *
-     * @param start index in the target of the first one.
-     * @return false where no chunk is left for one of them.
+     * @param start the first segment's index in {@code target}.
+     * @return false if no chunk is left for some segment.
      */
     public boolean chooseExtent(final PlacedSegments target, final int start) {
         if (!isScarce && choice.isPlain() && request.namesNothing() && plain.choose(request, target, start)) {
@@ -190,7 +186,7 @@ public final class Placement {
         }
         final int level = strictLevel();
         if (level != lowestLevel) {
-            // What had nothing so far may have something at the next level.
+            // Groups that were exhausted may have candidates at the new level.
             lowestLevel = level;
             exhausted = 0;
         }
@@ -212,7 +208,10 @@ public final class Placement {
         return chosen(position);
     }
 
-    /** Places the next segment on a chunk that {@link MoveChoice} has found, at a level of the spread. */
+    /**
+     * Places the next segment on a chunk chosen by {@link MoveChoice}, and returns its row. {@code level} is the spread
+     * level reported to the trace.
+     */
     int place(final int chunk, final int level) {
         final int position = order.position(chunk);
         region.reset(request.pool(), position, position + 1);
@@ -227,7 +226,7 @@ public final class Placement {
         return chosen;
     }
 
-    /** Whether the segment goes to the preferred chunk, now or when that has a slot. */
+    /** Returns whether a rebuilt segment goes to its preferred chunk, either now or once that has a free slot. */
     private boolean isRenewedInPlace(final int scope) {
         final int chunk = choice.preferred();
         return chunk != RowTable.NONE
@@ -243,7 +242,7 @@ public final class Placement {
         return ChunkFilter.beforeSpace(chunks, chunk, request.pool(), tier) == ChunkFilter.NONE && isFeasible(chunk);
     }
 
-    /** Whether no chunk that could take the segment stands in a better step of the spread. */
+    /** Returns whether no other feasible chunk would give a better spread than this one. */
     private boolean isBestSpread(final int chunk, final int scope) {
         if (request.preferredZone() != RowTable.NONE) {
             allowed.confine(scope);
@@ -284,12 +283,15 @@ public final class Placement {
         return position;
     }
 
-    /** What is only moved would rather wait than stand on a fuller chunk. */
+    /** Returns whether to wait for a slot instead of trying fuller chunks, which moves do unless they protect data. */
     private boolean waitsForSlot() {
         return lacksSlot() && !request.protects();
     }
 
-    /** On one of the nodes that every further extent needs, if there is one without a segment; the preferred chunk comes first. */
+    /**
+     * Returns a position on a critical node that has no segment of the extent yet, or {@code NONE} to let the
+     * preferences decide. A preferred chunk goes first if enough segments remain.
+     */
     private int nextCritical() {
         if (!isScarce) {
             return RowTable.NONE;
@@ -332,7 +334,7 @@ public final class Placement {
                 && choice.hasSlot(chunk);
     }
 
-    /** The position of a chunk of one group, or {@link RowTable#NONE}. */
+    /** Chooses a position within a scope and free-space group, or returns {@link RowTable#NONE}. */
     private int choose(final int scope, final int group) {
         if ((exhausted & 1 << (scope * GROUPS + group)) != 0) {
             return RowTable.NONE;
@@ -343,7 +345,7 @@ public final class Placement {
         return chooseIn(scope, group);
     }
 
-    /** Of what is allowed. */
+    /** Like {@link #choose}, but uses the currently allowed region as it is. */
     private int chooseIn(final int scope, final int group) {
         if (group == PlacementTrace.GROUP_TIGHT) {
             return choice.isOversize() ? RowTable.NONE : chooseTight(scope);
@@ -378,7 +380,10 @@ public final class Placement {
         return RowTable.NONE;
     }
 
-    /** Goes on to the next step, if there is one. Another group may have been looked at since the first. */
+    /**
+     * Advances to the next spread step, and returns false if there is none. It reopens the view, because another group
+     * may have been used meanwhile.
+     */
     private boolean isNextStep(final int view) {
         whole.open(view);
         return spread.next(whole, lowestLevel);
@@ -390,8 +395,8 @@ public final class Placement {
     }
 
     /**
-     * Whether steps are left out of which it is known that they have nothing. Not where draws fail, which would leave out draws
-     * too; and whoever explains a choice wants to be told them all.
+     * Returns whether steps known to be empty may be skipped. They may not for oversize segments, where skipping would
+     * omit random draws, or while tracing, which must show every step.
      */
     private boolean skipsSteps() {
         return !choice.isOversize() && !choice.isTraced();
@@ -410,56 +415,56 @@ public final class Placement {
         return RowTable.NONE;
     }
 
-    /** Whether nothing but slots was missing, where no chunk was found: true if it is worth while to wait for one. */
+    /** Returns whether a suitable chunk was rejected only for lack of a slot, so that waiting may help. */
     public boolean lacksSlot() {
         return choice.fullCount() > 0;
     }
 
-    /** {@return how many chunks are known that lacked but a slot} */
+    /** {@return the number of chunks found that were suitable but had no free slot} */
     public int fullCount() {
         return choice.fullCount();
     }
 
     /**
-     * A chunk that lacked but a slot.
+     * Returns the row of a suitable chunk without a free slot.
      *
-     * @param i from 0.
-     * @return its row.
+     * @param i an index below {@link #fullCount}.
      */
     public int full(final int i) {
         return choice.full(i);
     }
 
-    /** {@return how a chunk of a region is chosen, for whoever explains a choice} */
+    /** {@return the chooser within a region, for explanations} */
     public RegionChoice choice() {
         return choice;
     }
 
-    /** {@return position in the order of the chunk that {@link #next} chose last, until the topology changes} */
+    /** {@return the position of the chunk last chosen by {@link #next}; valid until the topology changes} */
     public int position() {
         return lastPosition;
     }
 
-    /** Id of a chunk that was chosen. */
+    /** Returns the ID of the chunk at a position. */
     public int id(final int position) {
         return order.id(position);
     }
 
-    /** Has the end of an item told. */
+    /** Reports an item's result to the trace. */
     public void endItem(final ResultCode result, final Reason reason, final long expected, final long found) {
         trace.onItem(result, reason, expected, found);
     }
 
-    /** {@return level of {@link TopologyOrder} below which the last segment was not put together with others; strict spread raises it} */
+    /**
+     * {@return the lowest {@link TopologyOrder} level allowed for the last segment's spread; above NODE only with
+     * strict spread}
+     */
     public int lowestLevel() {
         return lowestLevel;
     }
 
     /**
-     * Segments of the extent at hand that had to stand alone in a domain of the {@link #lowestLevel}, when the last one was
-     * asked for.
-     *
-     * @return all of the extent, or as many as the pool has such domains.
+     * Returns how many of the current extent's new segments each need their own domain of the {@link #lowestLevel}: all
+     * of them or, with strict spread, as many as the pool's domains allow.
      */
     public int segmentsApart() {
         if (lowestLevel == TopologyOrder.NODE) {
@@ -469,19 +474,22 @@ public final class Placement {
         return Math.min(request.segments(), spread.count() - request.existingCount() + unused);
     }
 
-    /** The hard rules, for a chunk that takes new segments: true if the next segment may stand there. */
+    /** Returns whether the hard rules allow the next segment on a chunk, which must be eligible. */
     public boolean isFeasible(final int chunk) {
         return isSeparable(chunk)
                 && isSpreadEnough(chunk)
                 && limits.fits(chunk, request.limitedClass(), request.segmentBytes(), request.protects());
     }
 
-    /** All that may be used beside the segments placed so far, whatever its space; the next choice starts anew. */
+    /**
+     * Returns the allowed chunks that share no host with a placed segment, regardless of space. The next choice
+     * restarts from the first spread step.
+     */
     Region separable() {
         return apartAt(TopologyOrder.NODE);
     }
 
-    /** Of these what stands as far from them as strict spread wants. */
+    /** Like {@link #separable}, but also applies strict spread. */
     Region spreadEnough() {
         return apartAt(lowestLevel);
     }
@@ -492,7 +500,7 @@ public final class Placement {
         return region;
     }
 
-    /** Ends a command: what was looked up for its items is not followed any more. */
+    /** Ends a command, and stops updating the free-space index opened for its items. */
     public void end() {
         index.rooms().close();
     }
@@ -501,7 +509,7 @@ public final class Placement {
         return !request.isExcluded(chunk) && spread.isSeparate(chunk);
     }
 
-    /** Whether a chunk stands as far from the segments placed before the last as strict spread wants. */
+    /** Returns whether the chunk satisfies strict spread with respect to the segments placed before the latest one. */
     private boolean isSpreadEnough(final int chunk) {
         return lowestLevel == TopologyOrder.NODE || spread.isAlone(chunk, lowestLevel);
     }

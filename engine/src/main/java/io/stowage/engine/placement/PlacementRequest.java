@@ -4,9 +4,9 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.table.RowTable;
 
-/** What every segment of an item must fulfil. One object, filled anew for every item. */
+/** The placement constraints for the segments of one request item. One instance is reused for all items. */
 public final class PlacementRequest {
-    /** Most chunks that a request may exclude. */
+    /** The maximum number of chunks that a request may exclude. */
     public static final int MAX_EXCLUDED = 256;
 
     private final int[] excluded = new int[MAX_EXCLUDED];
@@ -27,14 +27,13 @@ public final class PlacementRequest {
     private boolean renews;
     private boolean waitsForPreferred;
 
-    /** Creates a request that asks for nothing. */
     public PlacementRequest() {}
 
     /**
-     * Starts anew.
+     * Resets the request for a new item.
      *
-     * @param count  segments of an extent that are asked for.
-     * @param strict whether to refuse rather than share a domain while the pool has one without a segment.
+     * @param count the number of segments to place per extent.
+     * @param strict whether to refuse rather than share a domain while the pool has an unused one.
      */
     public void reset(
             final int poolRow,
@@ -59,12 +58,14 @@ public final class PlacementRequest {
         existingCount = 0;
     }
 
-    /** The limits of thin data do not hold these segments: they stand somewhere already, and are only moved. */
+    /**
+     * Exempts the segments from the limits on thin data, because they already exist and are only being repositioned.
+     */
     public void limitAsThick() {
         limitedClass = SpaceClass.of(SpaceClass.tier(spaceClass), 0, SpaceClass.priority(spaceClass));
     }
 
-    /** Only chunks with a free slot come into question. */
+    /** Requires a free slot on the chosen chunk. */
     public void takeSlot() {
         takesSlot = true;
     }
@@ -74,9 +75,10 @@ public final class PlacementRequest {
     }
 
     /**
-     * The segment is renewed where it stands: the preferred chunk gets it whatever its load, unless another one spreads the extent better.
+     * Requests a rebuild in place: the preferred chunk gets the segment regardless of load, unless another chunk gives
+     * a better spread.
      *
-     * @param waits for a slot there, rather than go elsewhere.
+     * @param waits whether to wait for a slot on that chunk rather than go elsewhere.
      */
     public void renew(final boolean waits) {
         renews = true;
@@ -91,7 +93,6 @@ public final class PlacementRequest {
         return waitsForPreferred;
     }
 
-    /** Changes the pool. */
     public void pool(final int poolRow) {
         pool = poolRow;
     }
@@ -101,15 +102,16 @@ public final class PlacementRequest {
         preferred = chunk;
     }
 
-    /** Prefers a zone for the majority of the segments, or one of two. */
+    /** Prefers a zone for the majority of the segments, or for one segment if there are two. */
     public void preferZone(final int zone) {
         preferredZone = zone;
     }
 
     /**
-     * Names the chunk where the segment stood, which gets it back where no other chunk can take it: its disk may have been swapped.
+     * Sets the chunk that lost the segment. Although excluded, it is the last resort, because its disk may have been
+     * replaced.
      *
-     * @param chunk row, which is excluded; {@link RowTable#NONE}: it stays away from there.
+     * @param chunk its row, or {@link RowTable#NONE} to disable this fallback.
      */
     public void formerPlace(final int chunk) {
         formerPlace = chunk;
@@ -119,17 +121,16 @@ public final class PlacementRequest {
         return formerPlace;
     }
 
-    /** Excludes a chunk. */
     public void exclude(final int chunk) {
         excluded[excludedCount++] = chunk;
     }
 
-    /** Names a chunk that holds a segment of the extent already. */
+    /** Adds a chunk that already holds a segment of the extent. */
     public void addExisting(final int chunk) {
         existing[existingCount++] = chunk;
     }
 
-    /** Whether a chunk was named as one that holds a segment: true if it was. */
+    /** Returns whether the chunk is listed as already holding a segment of the extent. */
     public boolean isExisting(final int chunk) {
         for (int i = 0; i < existingCount; i++) {
             if (existing[i] == chunk) {
@@ -139,7 +140,7 @@ public final class PlacementRequest {
         return false;
     }
 
-    /** {@return row of the pool of the chunks} */
+    /** {@return the row of the pool to place in} */
     public int pool() {
         return pool;
     }
@@ -148,7 +149,7 @@ public final class PlacementRequest {
         return spaceClass;
     }
 
-    /** Class whose limits of space hold the segments. */
+    /** Returns the space class whose allocation limits apply; see {@link #limitAsThick}. */
     int limitedClass() {
         return limitedClass;
     }
@@ -161,7 +162,10 @@ public final class PlacementRequest {
         return segmentBytes;
     }
 
-    /** {@return whether the segments may use the room that is kept for what protects existing data} */
+    /**
+     * {@return whether the segments protect existing data, as in a rebuild, and so may use the space that new data must
+     * leave free}
+     */
     public boolean protects() {
         return protects;
     }
@@ -174,12 +178,12 @@ public final class PlacementRequest {
         return preferred;
     }
 
-    /** Whether any chunk is as good as another: none, and no zone, is excluded, preferred or in use already. */
+    /** Returns whether the request has no excluded, existing or preferred chunk, and no preferred zone. */
     boolean namesNothing() {
         return (excludedCount | existingCount) == 0 && preferred == RowTable.NONE && preferredZone == RowTable.NONE;
     }
 
-    /** Whether another request that {@link #namesNothing} asks for the same. */
+    /** Returns whether two requests are equivalent. Both must satisfy {@link #namesNothing}. */
     boolean asksAs(final PlacementRequest other) {
         return pool == other.pool
                 && spaceClass == other.spaceClass
@@ -190,7 +194,7 @@ public final class PlacementRequest {
                 && strictSpread == other.strictSpread;
     }
 
-    /** Segments of an extent that its preferred zone should hold: the majority, but not all of several. */
+    /** Returns how many of an extent's segments its preferred zone should hold: a majority, but only one of two. */
     static int shareOfZone(final int segments) {
         return Math.min(segments / 2 + 1, Math.max(1, segments - 1));
     }
@@ -199,7 +203,6 @@ public final class PlacementRequest {
         return preferredZone;
     }
 
-    /** {@return chunks that must not be used} */
     public int excludedCount() {
         return excludedCount;
     }
@@ -208,7 +211,7 @@ public final class PlacementRequest {
         return excluded[i];
     }
 
-    /** {@return segments of the extent: those that exist and those that are asked for} */
+    /** {@return the number of existing plus requested segments} */
     public int width() {
         return existingCount + segments;
     }
@@ -221,12 +224,11 @@ public final class PlacementRequest {
         return existing[i];
     }
 
-    /** {@return nominal size of a segment, bytes} */
+    /** {@return the nominal size of one segment} */
     public long bytes() {
         return segmentBytes;
     }
 
-    /** Whether a chunk must not be used: true if it was excluded. */
     public boolean isExcluded(final int chunk) {
         for (int i = 0; i < excludedCount; i++) {
             if (excluded[i] == chunk) {

@@ -4,11 +4,11 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 
 /**
- * Told how a decision came about, while a journal is replayed to explain it. Rows are those of the engine's tables at that
- * moment. The engine that serves has {@link #NONE}, which costs nothing.
+ * Receives the steps of each placement decision while a journal is replayed to explain it. Rows refer to the engine's
+ * tables at the time of the call. A serving engine uses {@link #NONE}, which costs nothing.
  */
 public interface PlacementTrace {
-    /** Nobody listens. */
+    /** A trace that ignores all calls. */
     PlacementTrace NONE = new PlacementTrace() {
         @Override
         public void onExtent(final PlacementRequest request) {}
@@ -32,59 +32,58 @@ public interface PlacementTrace {
     /** The zone that the request prefers. */
     int SCOPE_PREFERRED_ZONE = 1;
 
-    /** All but the zone that the request prefers, for it has its share already. */
+    /** All zones except the preferred one, which already has its share. */
     int SCOPE_OTHER_ZONES = 2;
 
-    /** All but the zone that the request prefers, for the chunk that it prefers stands there. */
+    /** All zones except the preferred one, because the preferred chunk is in one of them. */
     int SCOPE_PREFERRED_CHUNK = 3;
 
-    /** One node, or chunk where nodes may be shared: it holds so much of the free room that every further extent needs it. */
+    /**
+     * One critical node (or chunk, if nodes may be shared), which has so much of the free space that every further
+     * extent needs it.
+     */
     int SCOPE_CRITICAL = 4;
 
-    /** A move: the emptiest chunk that keeps the spread, or the one that it prefers. */
+    /** The destination of a move: the emptiest chunk that preserves the spread, or the preferred one. */
     int SCOPE_MOVE = 5;
 
-    /** Room for a whole extent, below the high-water mark. */
+    /** Chunks with space for a whole extent below the high-water mark. */
     int GROUP_BELOW_HIGH_WATER = 0;
 
-    /** Room for a whole extent. */
+    /** Chunks with space for a whole extent. */
     int GROUP_AMPLE = 1;
 
-    /** Less room than for a whole extent. */
+    /** Chunks without space for a whole extent. */
     int GROUP_TIGHT = 2;
 
-    /**
-     * An extent is about to be placed.
-     *
-     * @param request what each segment must fulfil.
-     */
+    /** Called before an extent is placed. */
     void onExtent(PlacementRequest request);
 
     /**
-     * A step of the preferences was tried for the next segment.
+     * Called for each preference step tried for the next segment.
      *
-     * @param scope  where: one of the scopes above.
-     * @param group  of which room: one of the groups above.
-     * @param level  of {@link io.stowage.engine.candidate.TopologyOrder}: the largest domain in which the segment is alone; below that of nodes: it
-     *               shares its node.
-     * @param weight of the chunks in it, 0: none, and the next step follows.
+     * @param scope a {@code SCOPE_} constant.
+     * @param group a {@code GROUP_} constant.
+     * @param level the highest {@link io.stowage.engine.candidate.TopologyOrder} level at which the segment has a
+     *     domain to itself; below NODE if it shares its node.
+     * @param weight the weight of the step's candidates; if 0, the next step is tried.
      */
     void onStep(int scope, int group, int level, long weight);
 
     /**
-     * A chunk was drawn.
+     * Called when a candidate is drawn.
      *
-     * @param position of it in the order of all chunks.
+     * @param position the chunk's topology position.
      */
     void onCandidate(int position, double load);
 
     /**
-     * A segment was placed, or cannot be.
+     * Called when a segment has been placed, or cannot be.
      *
-     * @param chunk row, or {@link io.stowage.engine.table.RowTable#NONE} where no chunk is left.
+     * @param chunk the chosen row, or {@link io.stowage.engine.table.RowTable#NONE} if no chunk is left.
      */
     void onChosen(int chunk, boolean preferred);
 
-    /** An item of the request was decided: what was told since the one before belongs to it. */
+    /** Called when a request item has been decided. All calls since the previous item belong to it. */
     void onItem(ResultCode result, Reason reason, long expected, long found);
 }

@@ -9,8 +9,9 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.table.RowTable;
 
 /**
- * The short way for most extents: nothing is named, and each segment finds a chunk below the high-water mark in a zone of its own; in a pool of one zone, in
- * a rack of its own, and so on. It draws just what the steps of the {@link Spread} would, without keeping their books, and leaves all else to them.
+ * The placement fast path, for requests with no excluded, existing or preferred locations. Each segment gets a chunk
+ * below the high-water mark in its own zone or, if the pool has only one zone, in its own rack, and so on. It makes the
+ * same random draws as the {@link Spread} steps without their bookkeeping, and leaves all other cases to them.
  */
 final class PlainExtent {
     private final ClusterTable cluster;
@@ -26,7 +27,10 @@ final class PlainExtent {
         region = new Region(cluster, index);
     }
 
-    /** Chooses all segments, from an index of the target on. False where it cannot: then nothing was drawn. */
+    /**
+     * Chooses all segments and stores them in {@code target} from index {@code start}. If it cannot, it returns false
+     * and leaves the random generator unchanged.
+     */
     boolean choose(final PlacementRequest request, final PlacedSegments target, final int start) {
         final int pool = request.pool();
         int level = TopologyOrder.ZONE;
@@ -51,7 +55,7 @@ final class PlainExtent {
                 return false;
             }
         }
-        // Only now, so that they wait for memory together.
+        // Look up the rows in one loop, so that their cache misses overlap.
         for (int segment = 0; segment < request.segments(); segment++) {
             target.set(start + segment, order.chunk(positions[segment]), positions[segment]);
         }

@@ -14,9 +14,10 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Why extents were refused, and so whether waiting helps: the least that has to be assumed for them to fit. It decides nothing, and changes no table.
+ * Determines why extents were refused, and thus whether waiting helps, by finding the weakest assumption under which
+ * they would fit. It affects no decision and changes no table.
  *
- * <p>n extents of w segments fit where {@code sum of min(segments that a domain has room for, n) >= w * n}.
+ * <p>n extents of width w fit if {@code sum over domains of min(free segments, n) >= w * n}.
  */
 public final class RefusalReason {
     private static final int CHUNKS = CriticalNodes.CHUNKS;
@@ -28,12 +29,12 @@ public final class RefusalReason {
     private final TopologyOrder order;
     private final Outlook outlook;
 
-    /** By position: the first chunk of a domain with an existing segment, and a chunk that is excluded. */
+    /** Flags by position: the first chunk of each domain with an existing segment, and the excluded chunks. */
     private final boolean[] isTaken;
 
     private final boolean[] isExcluded;
 
-    /** What was refused last in this command, as long as nothing was granted since. */
+    /** The last refused request of this command, cached until something is granted. */
     private final PlacementRequest last = new PlacementRequest();
 
     private boolean isLookValid;
@@ -58,7 +59,7 @@ public final class RefusalReason {
     /**
      * Starts a command.
      *
-     * @param reporterRow the extent manager, if it asks by itself; else {@link RowTable#NONE}.
+     * @param reporterRow the extent manager's row if it sent the command itself, or else {@link RowTable#NONE}.
      */
     public void begin(final int reporterRow, final long nowMs) {
         reporter = reporterRow;
@@ -66,12 +67,12 @@ public final class RefusalReason {
         forget();
     }
 
-    /** The tables have changed. */
+    /** Discards the cached results. Call it when the tables change. */
     public void forget() {
         isLookValid = false;
     }
 
-    /** Of so many extents that are refused as the tables stand. Items that are alike share the answer. */
+    /** Returns why {@code count} extents of a request do not fit in the current state. Equal items reuse the result. */
     public Reason of(final PlacementRequest asked, final int count) {
         if (!isLookValid
                 || last.pool() != asked.pool()
@@ -112,7 +113,7 @@ public final class RefusalReason {
             return Reason.REBUILD_HEADROOM;
         }
         if (leavesHeadroom(false, false) && fits(If.AS_IT_IS)) {
-            // Only another order of choices would have packed them all, and no wait brings that.
+            // They would fit only with different choices, which waiting does not change.
             return Reason.CHUNKS_FULL;
         }
         if (leavesHeadroom(true, false) && fits(If.BACK)) {
@@ -122,7 +123,7 @@ public final class RefusalReason {
     }
 
     private boolean leavesHeadroom(final boolean areBack, final boolean isSettled) {
-        // A chunk that starts raises the limit, by how much is not known yet.
+        // A starting chunk will raise the limit by an amount that is not yet known.
         if (request.protects() || (areBack && outlook.isAnyStarting())) {
             return true;
         }
@@ -132,12 +133,15 @@ public final class RefusalReason {
         if (cluster.level() >= RulesLevel.V0_3) {
             return index.headroom().left(request.pool(), tier, request.width()) >= wanted;
         }
-        // The former limit counts only chunks that take segments.
+        // The limit of feature levels 1 and 2 counts only eligible chunks.
         return index.former().left(request.pool(), tier, request.width())
                 >= wanted - (areBack ? outlook.silentRoomBytes() : 0);
     }
 
-    /** Strict spread also wants a segment in each zone, rack and brick that has none, as far as the segments go. */
+    /**
+     * Returns whether the extents fit under an assumption. Strict spread also needs a segment in each unused zone, rack
+     * and brick, while segments remain.
+     */
     private boolean fits(final If assumed) {
         if (!fitsApart(assumed, RebuildHeadroom.nodesApart(config) ? TopologyOrder.NODE : CHUNKS)) {
             return false;
@@ -168,7 +172,7 @@ public final class RefusalReason {
         return missing <= 0;
     }
 
-    /** One of each extent at most. */
+    /** Returns how many segments a position range can take, up to one per extent. */
     private long segmentsOn(final int start, final int end, final If assumed) {
         long segments = 0;
         for (int position = start; position < end && segments < extents; position++) {
@@ -180,7 +184,7 @@ public final class RefusalReason {
         return Math.min(extents, segments);
     }
 
-    /** Returns how many domains have changed their mark. */
+    /** Marks or unmarks the domains that hold existing segments, and returns how many changed. */
     private int markTaken(final int level, final boolean mark) {
         int changed = 0;
         for (int i = 0; i < request.existingCount(); i++) {
@@ -193,7 +197,10 @@ public final class RefusalReason {
         return changed;
     }
 
-    /** Where the domain of a chunk of any pool begins in the pool of the request, or {@link RowTable#NONE}. */
+    /**
+     * Returns the first position of a chunk's domain within the request's pool, or {@link RowTable#NONE}. The chunk may
+     * be in another pool.
+     */
     private int startOf(final int chunk, final int level) {
         if (level == CHUNKS) {
             return chunks.pool(chunk) == request.pool() ? order.position(chunk) : RowTable.NONE;

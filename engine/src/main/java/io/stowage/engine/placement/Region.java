@@ -9,17 +9,17 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.table.RowTable;
 
 /**
- * An interval of the order of all chunks without some intervals of it: what a segment may be drawn from. The intervals are
- * kept sorted and apart; those that overlap are merged.
+ * The set of topology positions from which a segment is drawn: one range minus some excluded ranges. The excluded
+ * ranges are kept sorted and disjoint; overlapping ones are merged.
  *
  * <pre>
  *   low        out[0]            out[1]                 high
- *    |---------[======)---------[=====)------------------|     a weight w falls behind out[i] if it is not below the
- *                                                              weight before it: then it moves on by what out[i] weighs
+ *    |---------[======)---------[=====)------------------|
  * </pre>
  *
- * What is left is weighed where somebody asks, which is where tries miss. Weights before a position are remembered, for the extents of a
- * request ask for the same ones.
+ * A drawn cumulative weight that reaches an excluded range is shifted by that range's weight. The remaining weight is
+ * computed lazily, usually only when rejection sampling misses. Prefix weights are cached, because the extents of a
+ * request need the same ones.
  */
 final class Region {
     private static final int MAX_INTERVALS =
@@ -28,20 +28,23 @@ final class Region {
     private static final int NO_VIEW = -1;
     private static final int VIEW_BITS = 5;
 
-    /** Tries at a time, which wait for memory together. */
+    /** Rejection-sampling tries per batch. Their cache misses overlap. */
     private static final int TRIES = 4;
 
-    /** Times that so many tries are made before a position is searched. */
+    /** Batches of tries before falling back to a search by weight. */
     private static final int GROUPS = 2;
 
-    /** One try in so many must hit, or the search by weight is cheaper. */
+    /**
+     * Rejection sampling is used only if at least one in this many tries would hit. Otherwise a search by weight is
+     * cheaper.
+     */
     private static final int SPARSE = 4;
 
     private static final long LOW_HALF = 0xFFFF_FFFFL;
 
     private final ClusterTable cluster;
     private final CandidateViews views;
-    /** Start in the high half, end in the low one. */
+    /** The excluded ranges, each with its start in the high 32 bits and its end in the low 32 bits. */
     private final long[] out = new long[MAX_INTERVALS];
 
     private final long[] before = new long[MAX_INTERVALS];
@@ -59,12 +62,12 @@ final class Region {
     private long span;
     private long outSpan;
     private int maxWeight;
-    /** Whether tries would mostly hit if nothing were taken out. */
+    /** Whether rejection sampling would hit often enough, ignoring the excluded ranges. */
     private boolean isWorthTrying;
 
     private boolean isDense;
     private final int[] tries = new int[TRIES];
-    /** A bit for each try that hit and was not handed out. */
+    /** One bit for each accepted try that has not been returned yet. */
     private int hits;
 
     private final long[] rememberedKeys = new long[REMEMBERED];
@@ -83,7 +86,7 @@ final class Region {
         return (int) interval;
     }
 
-    /** All of an interval of a pool. */
+    /** Resets the region to a position range of a pool, with nothing excluded. */
     void reset(final int poolRow, final int from, final int to) {
         pool = poolRow;
         if (low != from || high != to) {
@@ -96,7 +99,7 @@ final class Region {
         isWeighed = false;
     }
 
-    /** The same as another region. */
+    /** Makes this region a copy of another. */
     void copy(final Region other) {
         pool = other.pool;
         low = other.low;
@@ -113,7 +116,7 @@ final class Region {
         System.arraycopy(other.out, 0, out, 0, count);
     }
 
-    /** Takes an interval out; nothing where it is empty, outside or out already. */
+    /** Excludes a position range. Does nothing if it is empty, outside the region or already excluded. */
     void exclude(final int from, final int to) {
         int start = Math.max(from, low);
         int end = Math.min(to, high);
@@ -126,7 +129,7 @@ final class Region {
                 return;
             }
             if ((start(out[i]) - end & start - end(out[i])) < 0) {
-                // They overlap, and become one.
+                // Merge overlapping ranges.
                 start = Math.min(start, start(out[i]));
                 end = Math.max(end, end(out[i]));
                 holdsOthers = true;
@@ -138,14 +141,14 @@ final class Region {
         excludeApart(start, end);
     }
 
-    /** Takes out an interval that lies within the region, and touches nothing that is out. */
+    /** Excludes a range that must lie within the region and overlap no excluded range. */
     void excludeApart(final int start, final int end) {
         insert((long) start << Integer.SIZE | end);
         outSpan += end - start;
         isWeighed = false;
     }
 
-    /** Whether one interval holds another: one comparison, for which of two stands first is chance. */
+    /** Returns whether the first range contains the second. A single comparison avoids an unpredictable branch. */
     private static boolean holds(final int start, final int end, final int otherStart, final int otherEnd) {
         return (otherStart - start | end - otherEnd) >= 0;
     }
@@ -162,7 +165,7 @@ final class Region {
         count = kept;
     }
 
-    /** In its order, without a branch that chance decides: each place takes the smaller, and the larger moves on. */
+    /** Inserts a range into the sorted list, using min and max instead of unpredictable branches. */
     private void insert(final long interval) {
         long moved = interval;
         for (int i = 0; i < count; i++) {
@@ -174,8 +177,8 @@ final class Region {
     }
 
     /**
-     * Weighs the whole interval in a view, for this region and those that are made of it: what is left of them is weighed only
-     * where tries miss.
+     * Selects a view and computes the weight of the whole range, which copies of this region inherit. Exclusions are
+     * weighed later, and only if needed.
      */
     void open(final int inView) {
         if (view != inView || openedAt != views.changes()) {
@@ -189,14 +192,14 @@ final class Region {
         isWorthTrying = wholeWeight * SPARSE >= ((long) high - low) * maxWeight;
     }
 
-    /** To be called before something is drawn of what is left. */
+    /** Prepares for drawing. Call it after changing the view or the exclusions. */
     void ready() {
         span = (long) high - low - outSpan;
         isDense = isWorthTrying && span > 0;
         hits = 0;
     }
 
-    /** What is left of the region weighs, in the view that was opened last. */
+    /** Returns the weight of the non-excluded positions in the view opened last. */
     long weigh() {
         if (!isWeighed) {
             weight = wholeWeight;
@@ -211,10 +214,10 @@ final class Region {
     }
 
     /**
-     * Draws a position of the view that was opened last, by its weight, or {@link RowTable#NONE} where the region has nothing of it:
-     * where most tries hit, by trying positions of the region, each of which is taken as often as its weight is of the largest;
-     * else, and where several tries in a row miss, by searching for a weight. Both give the same odds, so that their mixture does.
-     * What chance decides costs no branch, but for the tries that miss.
+     * Draws a position from the open view in proportion to its weight, or returns {@link RowTable#NONE} if the region
+     * has none. It uses rejection sampling if the view is dense, and a search by cumulative weight otherwise or after
+     * several misses. Both have the same distribution, so mixing them adds no bias. Only misses cause unpredictable
+     * branches.
      */
     int draw() {
         return draw(0, cluster.drawn());
@@ -233,8 +236,8 @@ final class Region {
     }
 
     /**
-     * Draws two positions, as {@link #draw} would twice, and gives the one with less load. Mostly the first tries hit two: then nothing else
-     * is looked at.
+     * Draws two positions, like two calls of {@link #draw}, and returns the less loaded one. Usually the first batch of
+     * tries yields both.
      */
     int drawLessLoaded(final Load load) {
         final long drawn = cluster.drawn();
@@ -251,12 +254,12 @@ final class Region {
         return first == RowTable.NONE ? RowTable.NONE : load.lessLoaded(first, draw());
     }
 
-    /** Tries a few positions at once, so that one waits for memory while the others do. */
+    /** Makes one batch of rejection-sampling tries, so that their cache misses overlap. */
     private void tryGroup() {
         final long drawn = cluster.drawMany(TRIES / 2);
         final long drawn01 = ClusterTable.drawn(drawn, 0);
         final long drawn23 = ClusterTable.drawn(drawn, 1);
-        // The high half of each product is where the position lies, the low half is random still.
+        // The high half of each product selects the position; the low half is still random.
         final long product0 = (drawn01 >>> Integer.SIZE) * span;
         final long product1 = (drawn01 & LOW_HALF) * span;
         final long product2 = (drawn23 >>> Integer.SIZE) * span;
@@ -271,7 +274,7 @@ final class Region {
         int at3 = from3;
         int skipped = 0;
         for (int i = 0; i < count; i++) {
-            // Compared with where the position began: so no interval waits for what the one before it did to it.
+            // Compare with the unshifted position, so that iterations do not depend on each other's result.
             final int edge = start(out[i]) - skipped;
             final int length = end(out[i]) - start(out[i]);
             skipped += length;
@@ -290,7 +293,10 @@ final class Region {
                 | (views.hit(view, at3, product3 & LOW_HALF, maxWeight) << 3);
     }
 
-    /** Where there is nothing, tries do not count: an engine that explains looks at steps which one that serves leaves out. */
+    /**
+     * Draws by searching for a random cumulative weight. If the region is empty it rewinds the generator, because an
+     * explaining engine tries empty steps that a serving one skips.
+     */
     private int search(final long drawnBefore) {
         if (weigh() == 0) {
             cluster.undraw(drawnBefore);
@@ -316,7 +322,10 @@ final class Region {
         return true;
     }
 
-    /** The first position of the region with the most room, or {@link RowTable#NONE} where none has any. */
+    /**
+     * Returns the region's first position with the largest value in a tree's plane, or {@link RowTable#NONE} if all are
+     * zero.
+     */
     int roomiest(final MaxTree rooms, final int plane) {
         int best = RowTable.NONE;
         int from = low;
@@ -331,7 +340,7 @@ final class Region {
         return best;
     }
 
-    /** How many chunks that were taken out have room for a segment, in a view that is open. */
+    /** Returns how many excluded chunks have space for a segment. The view must be open in the free-space index. */
     int countOutside(final RoomIndex rooms, final int view, final long bytes) {
         int found = 0;
         for (int i = 0; i < count; i++) {
@@ -340,7 +349,7 @@ final class Region {
         return found;
     }
 
-    /** Whether any chunk of the region takes segments of the tier of a view, whatever its space. */
+    /** Returns whether any chunk of the region is eligible for the view's tier, regardless of free space. */
     boolean takesSegments(final int view) {
         int from = low;
         for (int i = 0; i <= count; i++) {
@@ -352,12 +361,12 @@ final class Region {
         return false;
     }
 
-    /** First position of the region, or {@link RowTable#NONE}. */
+    /** Returns the region's first position, or {@link RowTable#NONE} if it is empty. */
     int first() {
         return next(low - 1);
     }
 
-    /** Position of the region behind another, or {@link RowTable#NONE}. */
+    /** Returns the region's next position after the given one, or {@link RowTable#NONE}. */
     int next(final int position) {
         int next = position + 1;
         for (int i = 0; i < count; i++) {

@@ -17,11 +17,14 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Chooses one chunk of a region: the preferred one, unless it is fuller than locality is worth; else the less loaded of a few that are drawn;
- * and of chunks that are nearly full the roomiest.
+ * Chooses one chunk from a {@link Region}: the preferred chunk if its load allows, or else the least loaded of a few
+ * random candidates. Among nearly full chunks it takes the one with the most free space.
  */
 public final class RegionChoice {
-    /** Draws for a segment that may not be taken where it is drawn: for want of a slot, or because it is larger than an extent. */
+    /**
+     * The number of draws when a drawn chunk may be unsuitable, because it has no free slot or the segment is larger
+     * than an extent.
+     */
     static final int UNSURE_DRAWS = 8;
 
     private final ClusterTable cluster;
@@ -70,7 +73,7 @@ public final class RegionChoice {
         isOversize = asked.segmentBytes() > config.value(Setting.EXTENT_BYTES);
     }
 
-    /** Starts an extent, in the regime of this moment. */
+    /** Starts an extent, and selects the load measure for the pool's current usage. */
     void beginExtent() {
         load.begin(request);
         preferred = request.preferred();
@@ -78,12 +81,12 @@ public final class RegionChoice {
         fullCount = 0;
     }
 
-    /** Whether the last region had chunks with room for the segment, and none of them a free slot. */
+    /** Returns whether the last choice found chunks with space for the segment, but none with a free slot. */
     boolean lacksSlot() {
         return lacksSlot;
     }
 
-    /** How many chunks were drawn since the extent was begun that lacked but a slot. */
+    /** Returns how many suitable chunks without a free slot were found for the current extent. */
     int fullCount() {
         return fullCount;
     }
@@ -92,12 +95,15 @@ public final class RegionChoice {
         return full[i];
     }
 
-    /** Whether nothing but the figures of the candidates counts, as long as one is found. Else the tables must be up to date: {@code space.Grant} sees to it. */
+    /**
+     * Returns whether the candidate index alone decides, provided that it has a candidate. If not, {@code space.Grant}
+     * must bring the tables up to date first.
+     */
     boolean goesByCandidates() {
         return load.isPlain() && preferred == RowTable.NONE && !isOversize && !isTraced;
     }
 
-    /** Whether a segment gets the less loaded of two that are drawn, whatever else is true of them. */
+    /** Returns whether a segment simply gets the less loaded of two random candidates, with no further checks. */
     boolean isPlain() {
         return choices == 2 && goesByCandidates() && !request.takesSlot();
     }
@@ -106,23 +112,25 @@ public final class RegionChoice {
         return isTraced;
     }
 
-    /** Whether a segment may be too large for a chunk with room for an extent, so that draws may fail. */
+    /** Returns whether the segment is larger than an extent, so that a drawn chunk may lack space for it. */
     boolean isOversize() {
         return isOversize;
     }
 
-    /** The chunk that the next segment prefers, or {@link RowTable#NONE}. */
+    /** Returns the preferred chunk for the next segment, or {@link RowTable#NONE}. */
     int preferred() {
         return preferred;
     }
 
-    /** A segment was placed, or cannot be: no other one prefers a chunk. */
+    /** Traces a segment's outcome and clears the preferred chunk, which applies only to the first segment. */
     void chosen(final int chunk) {
         trace.onChosen(chunk, chunk != RowTable.NONE && chunk == preferred);
         preferred = RowTable.NONE;
     }
 
-    /** The position of a chunk in a view, or {@link RowTable#NONE} where the region has none. */
+    /**
+     * Chooses the position of a chunk in a view, or returns {@link RowTable#NONE} if the region has no suitable one.
+     */
     int draw(final int view, final boolean belowHighWater) {
         if (preferred != RowTable.NONE && isPreferredIn(view, belowHighWater)) {
             return order.position(preferred);
@@ -163,7 +171,10 @@ public final class RegionChoice {
                 && hasSlot(preferred);
     }
 
-    /** Whether a chunk has the slot that is asked for; else it is noted among those that lack nothing else. */
+    /**
+     * Returns whether the chunk has a free slot, or none is needed. If not, it records the chunk as one worth waiting
+     * for.
+     */
     boolean hasSlot(final int chunk) {
         final boolean has = !request.takesSlot() || slots.of(chunk) > 0;
         if (!has) {
@@ -181,7 +192,10 @@ public final class RegionChoice {
         }
     }
 
-    /** A segment larger than an extent: what is drawn may be too small, and where a few draws fail, the roomiest is looked up. */
+    /**
+     * Draws candidates for a segment larger than an extent. If no drawn chunk has enough space, it tries the one with
+     * the most.
+     */
     private void drawOversize(final int view, final boolean belowHighWater) {
         int found = 0;
         if (region.weigh() == 0) {
@@ -203,7 +217,10 @@ public final class RegionChoice {
         }
     }
 
-    /** The best of several that have a free slot; where draws find none, the chunk with the most is looked up. */
+    /**
+     * Picks the best of several drawn chunks with a free slot. If there is none, it looks up the chunks with the most
+     * free slots.
+     */
     private void drawWithSlot(final int view, final boolean belowHighWater) {
         if (region.weigh() == 0) {
             return;
@@ -234,7 +251,7 @@ public final class RegionChoice {
         lacksSlot = best == RowTable.NONE && fullCount > 0;
     }
 
-    /** The chunks tried so far were all too small, which says nothing about the others. */
+    /** Tries the chunk with the most free space, after all chunks tried so far were too small for the segment. */
     private void considerRoomiestWithSlot(final int view, final boolean belowHighWater) {
         rooms.open(view);
         final int roomiest = region.roomiest(rooms.rooms(), view);
@@ -262,7 +279,10 @@ public final class RegionChoice {
                 && (!belowHighWater || limits.staysBelowHighWater(chunk, tier, request.segmentBytes()));
     }
 
-    /** Of the chunks without room for a whole extent one with room for the segment, or {@link RowTable#NONE}. */
+    /**
+     * Chooses among the chunks without space for a whole extent: the preferred one if suitable, or else the emptiest.
+     * Returns its position, or {@link RowTable#NONE} if it lacks space or a slot.
+     */
     int roomiest() {
         final int room = CandidateView.room(request.limitedClass(), request.protects());
         final int position = region.roomiest(views.rooms(), room);
@@ -283,23 +303,22 @@ public final class RegionChoice {
         return takesIt ? position : roomiest;
     }
 
-    /** Takes the chunks that a segment could have been given. */
+    /** Receives the candidates among which a segment's chunk was chosen. */
     @FunctionalInterface
     public interface GroupVisitor {
         /**
-         * One chunk.
+         * Receives one candidate and its load.
          *
-         * @param position of it in the order of all chunks.
+         * @param position the chunk's topology position.
          */
         void onChunk(int position, double loadThere);
     }
 
     /**
-     * Shows all chunks among which the last segment was chosen, before anything else changes. For explaining only: it
-     * looks at every one of them.
+     * Passes all candidates for the last segment to the visitor, in topology order. Call it before anything else
+     * changes. It scans the whole region, so it is only for explanations.
      *
-     * @param group   of {@link PlacementTrace}: that of the last step.
-     * @param visitor to show them to, in the order of all chunks.
+     * @param group the {@link PlacementTrace} group of the last step.
      */
     public void visitGroup(final int group, final GroupVisitor visitor) {
         final boolean belowHighWater = group == PlacementTrace.GROUP_BELOW_HIGH_WATER;
@@ -315,12 +334,12 @@ public final class RegionChoice {
         }
     }
 
-    /** Load at a position, by the request at hand. */
+    /** Returns the load of the chunk at a position, as measured for the current request. */
     public double loadAt(final int position) {
         return load.of(position);
     }
 
-    /** Whether one candidate is a better place than another, by all that counts as load: true if the one would win, were both drawn. */
+    /** Returns whether the candidate at {@code position} would win against {@code other} if both were drawn. */
     public boolean isBetter(final int position, final double loadThere, final int other, final double otherLoad) {
         return load.isLess(position, loadThere, other, otherLoad);
     }

@@ -6,9 +6,9 @@ import io.stowage.engine.candidate.PlacedSegments;
 import io.stowage.engine.state.ClusterTable;
 
 /**
- * The chunks of the next extent, chosen while nobody waits: those that a request like the last one gets if it is the next command of the
- * log. Any other command, and any other request, forgets them, and the generator stands where it stood: so what is granted never
- * depends on whether, or when, somebody had the time to choose ahead.
+ * Precomputes the next extent's placement while the engine is idle, assuming that the next command repeats the last
+ * granted request. Any other command discards the result and finds the random generator unchanged. Grants therefore
+ * never depend on whether or when this ran.
  */
 public final class Speculation {
     private final ClusterTable cluster;
@@ -27,7 +27,7 @@ public final class Speculation {
         this.placement = placement;
     }
 
-    /** A request was granted: the next one may be like it. */
+    /** Records a granted request as the prediction for the next one, unless it names specific chunks or a zone. */
     public void expect(final PlacementRequest granted) {
         if (granted.namesNothing() && !(isExpecting && expected.asksAs(granted))) {
             expected.reset(
@@ -42,10 +42,10 @@ public final class Speculation {
     }
 
     /**
-     * Chooses, once after each command. Does nothing where the candidates would have to be collected anew first, or where the choice goes by
-     * more than their figures.
+     * Precomputes a placement, at most once after each command. Does nothing if the candidate index is stale, or does
+     * not suffice for the choice.
      *
-     * @return whether an extent was chosen just now.
+     * @return whether this call computed a placement.
      */
     public boolean choose() {
         if (isTried || !isExpecting || index.isStale()) {
@@ -69,10 +69,10 @@ public final class Speculation {
     }
 
     /**
-     * Takes the choice for the first extent of a command, if it was made for a request like this one. It is forgotten in any case.
+     * Uses the precomputed placement for a command's first extent if the request matches. It is discarded either way.
      *
-     * @param target gets the chunks, from the first segment on.
-     * @return false where they have to be chosen now.
+     * @param target receives the chunks, from index 0.
+     * @return false if the caller must choose the chunks.
      */
     public boolean take(final PlacementRequest request, final PlacedSegments target) {
         final boolean isTaken = isChosen && request.namesNothing() && expected.asksAs(request);
@@ -86,7 +86,7 @@ public final class Speculation {
         return isTaken;
     }
 
-    /** The state is another one. */
+    /** Discards the precomputed placement, because the state has changed. */
     public void forget() {
         isChosen = false;
         isTried = false;

@@ -8,21 +8,21 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Where the segments of an extent stand, and where its next one should, best first:
+ * Tracks the failure domains that an extent's segments occupy, and enumerates where the next segment may go, best
+ * first:
  *
  * <pre>
- *  in a zone without a segment of the extent
- *  in a rack without one,   of these in the zones with the fewest
- *  in a brick without one,  of these in the racks with the fewest
- *  on a node without one,   of these in the bricks with the fewest
- *  on a chunk without one,  of these on the nodes with the fewest: only where nodes may be shared
+ *  a zone without a segment of the extent
+ *  a rack without one,   in the zones with the fewest segments first
+ *  a brick without one,  in the racks with the fewest first
+ *  a node without one,   in the bricks with the fewest first
+ *  a chunk without one,  on the nodes with the fewest first; only if nodes may be shared
  * </pre>
  *
- * Each step is a {@link Region}: what the hard rules allow, without the domains that the step gives up last. A step that has
- * nothing for one segment has nothing for a later one of the extent, so that the next segment goes on where the one before it
- * was placed. A segment on a chunk of another pool counts for the domains of its node. A domain is told by the first of its
- * positions in the pool; which domain of a level a segment stands in is looked up when a step asks, and how many segments
- * share it is counted once a domain.
+ * Each <i>step</i> is a {@link Region}: the allowed chunks minus the domains that the step avoids. A step that is empty
+ * for one segment is empty for later ones, so the next segment resumes at the previous one's step. A segment in another
+ * pool counts for its node's domains. A domain is identified by its first position in the pool. The segments per domain
+ * are counted lazily, when a step needs that level.
  */
 final class Spread {
     private static final int LEVELS = TopologyOrder.ZONE + 1;
@@ -55,7 +55,7 @@ final class Spread {
         this.region = region;
     }
 
-    /** No segment stands anywhere. */
+    /** Starts an extent with no segments placed. */
     void clear(final int poolRow, final boolean nodesApart) {
         count = 0;
         for (int at = 0; at < LEVELS; at++) {
@@ -67,12 +67,12 @@ final class Spread {
         separateNodes = nodesApart;
     }
 
-    /** A segment stands on a chunk. */
+    /** Records a segment on a chunk. */
     void add(final int chunk) {
         add(chunk, chunks.pool(chunk) == pool ? order.position(chunk) : RowTable.NONE);
     }
 
-    /** A segment stands on a chunk, which has no position if it is of another pool. */
+    /** Records a segment on a chunk. The position is {@code NONE} if the chunk is in another pool. */
     void add(final int chunk, final int position) {
         placed[count] = chunk;
         positions[count] = position;
@@ -100,14 +100,17 @@ final class Spread {
         shares[at][domain]++;
     }
 
-    /** Of a segment on a chunk of another pool: the first position of the domain in the pool, or what no position is. */
+    /**
+     * Returns the domain key for a segment in another pool: the domain's first position in this pool, or a unique
+     * negative value if it has none.
+     */
     private int keyOfForeign(final int at, final int segment) {
         final int node = chunks.node(placed[segment]);
         final int start = order.startOf(pool, node, at);
         return start < order.endOf(pool, node, at) ? start : -2 - keyOf(at, node);
     }
 
-    /** The first segment of a domain. */
+    /** Adds a domain when its first segment is counted. */
     private void open(final int at, final int key) {
         final int domain = domains[at]++;
         final boolean isInPool = key >= 0;
@@ -116,7 +119,10 @@ final class Spread {
         domainsInPool[at] += isInPool ? 1 : 0;
     }
 
-    /** First position of the domain in which a segment stands; where the pool has none of it, the same as its end. */
+    /**
+     * Returns the first position of a segment's domain. It equals the end position if the domain has no chunk in the
+     * pool.
+     */
     private int startOf(final int at, final int segment) {
         return positions[segment] == RowTable.NONE
                 ? order.startOf(pool, chunks.node(placed[segment]), at)
@@ -129,7 +135,9 @@ final class Spread {
                 : order.end(positions[segment], at);
     }
 
-    /** Tells the domains apart that have no chunk in the pool. A node that has no brick is a brick of its own. */
+    /**
+     * Returns a pool-independent key for a node's domain at a level. A node without a brick counts as its own brick.
+     */
     private int keyOf(final int at, final int node) {
         return switch (at) {
             case TopologyOrder.NODE -> node;
@@ -140,18 +148,18 @@ final class Spread {
         };
     }
 
-    /** Segments that stand somewhere. */
+    /** Returns the number of segments recorded. */
     int count() {
         return count;
     }
 
-    /** Domains of the pool in which a segment stands. */
+    /** Returns how many of the pool's domains at a level hold a segment. */
     int domains(final int at) {
         know(at);
         return domainsInPool[at];
     }
 
-    /** Segments that stand in a zone. */
+    /** Returns the number of segments in a zone. */
     int countInZone(final int zone) {
         int found = 0;
         for (int i = 0; i < count; i++) {
@@ -160,7 +168,7 @@ final class Spread {
         return found;
     }
 
-    /** Whether a chunk holds no segment of the extent, and stands on no node that does. */
+    /** Returns whether the chunk holds no segment of the extent and, if nodes must differ, neither does its node. */
     boolean isSeparate(final int chunk) {
         for (int i = 0; i < count; i++) {
             if (placed[i] == chunk || (separateNodes && chunks.node(placed[i]) == chunks.node(chunk))) {
@@ -170,7 +178,7 @@ final class Spread {
         return true;
     }
 
-    /** Whether a chunk stands in a domain without a segment of the extent. */
+    /** Returns whether the chunk's domain at a level holds no segment of the extent. */
     boolean isAlone(final int chunk, final int at) {
         final int domain = keyOf(at, chunks.node(chunk));
         for (int i = 0; i < count; i++) {
@@ -181,19 +189,19 @@ final class Spread {
         return true;
     }
 
-    /** Takes out the domains in which a segment would meet more of the others than it does on a chunk. */
+    /** Excludes, at every level, the domains with more siblings than the given chunk's domain. */
     void keep(final Region allowed, final int chunk) {
         for (int at = TopologyOrder.ZONE; at >= TopologyOrder.NODE; at--) {
             keep(allowed, chunk, at);
         }
     }
 
-    /** The same at one level. */
+    /** Excludes the domains of one level with more siblings than the given chunk's domain. */
     void keep(final Region allowed, final int chunk, final int at) {
         excludeBeyond(allowed, at, met(chunk, at));
     }
 
-    /** Excludes the domains of a level in which a segment would not meet fewer of the others than it does on a chunk. */
+    /** Excludes the domains of one level with at least as many siblings as the given chunk's domain. */
     void improve(final Region allowed, final int chunk, final int at) {
         excludeBeyond(allowed, at, met(chunk, at) - 1);
     }
@@ -207,7 +215,7 @@ final class Spread {
         }
     }
 
-    /** Whether a segment meets more of the others on one chunk than on another, at any level. */
+    /** Returns whether, at any level, the domain of {@code chunk} holds more siblings than that of {@code other}. */
     boolean meetsMore(final int chunk, final int other) {
         for (int at = TopologyOrder.ZONE; at >= TopologyOrder.NODE; at--) {
             if (meetsMore(chunk, other, at)) {
@@ -217,7 +225,7 @@ final class Spread {
         return false;
     }
 
-    /** The same at one level. */
+    /** Returns whether, at one level, the domain of {@code chunk} holds more siblings than that of {@code other}. */
     boolean meetsMore(final int chunk, final int other, final int at) {
         return met(chunk, at) > met(other, at);
     }
@@ -231,26 +239,26 @@ final class Spread {
         return met;
     }
 
-    /** Makes the region of the best step out of what the request allows. */
+    /** Sets the region to the first, best step within the allowed chunks. */
     void first(final Region allowed) {
         level = TopologyOrder.ZONE;
         bound = NO_BOUND;
         restrict(allowed);
     }
 
-    /** Makes the region of all that stands apart from every segment at a level. */
+    /** Sets the region to the allowed chunks whose domain at the given level holds no segment. */
     void separate(final Region allowed, final int lowestLevel) {
         level = lowest(lowestLevel);
         bound = NO_BOUND;
         restrict(allowed);
     }
 
-    /** Makes the region of the step that the segment before was placed by, without what that segment takes. */
+    /** Continues with the step that placed the previous segment, excluding the domain that it now occupies. */
     void resume() {
         leaveOut();
     }
 
-    /** Makes the region of the next step; false where none is left down to a level. */
+    /** Sets the region to the next step. Returns false if no step remains at or above {@code lowestLevel}. */
     boolean next(final Region allowed, final int lowestLevel) {
         if (count == 0) {
             return false;
@@ -267,17 +275,20 @@ final class Spread {
         return true;
     }
 
-    /** Below the node there is one more step where nodes may be shared. */
+    /** Returns the last level to try, which is the chunk level instead of NODE if nodes may be shared. */
     private int lowest(final int lowestLevel) {
         return lowestLevel == TopologyOrder.NODE && !separateNodes ? CHUNK : lowestLevel;
     }
 
-    /** The level at which the segment is alone in its domain by the step at hand; below that of nodes: it shares its node. */
+    /**
+     * Returns the level at which the current step gives the segment its own domain. It is below NODE if the segment
+     * shares a node.
+     */
     int level() {
         return level;
     }
 
-    /** The smallest number of segments that share a domain of a level, beyond another. */
+    /** Returns the smallest segment count above {@code beyond} among a level's domains, or {@link #NO_BOUND}. */
     private int nextBound(final int at, final int beyond) {
         know(at);
         int next = NO_BOUND;
@@ -295,7 +306,10 @@ final class Spread {
         leaveOut();
     }
 
-    /** Takes out, for each segment that the region does not know yet, the largest domain that the step gives up for it. */
+    /**
+     * Excludes from the region, for each newly added segment, the largest domain that the current step must avoid
+     * because of it.
+     */
     private void leaveOut() {
         if (level != TopologyOrder.ZONE) {
             know(level + 1);

@@ -14,12 +14,16 @@ import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
 
 /**
- * What reports and keepalives will take off the chunks of a pool, at most: thin segments count in full until they are reported and measured, and so does
- * what an extent manager had reserved before its restart. Other thick reservations are about to be used, and stay. Prefetched placements are
- * released by an extent manager that is responsive.
+ * Computes an upper bound on the allocated space that upcoming reports and keepalives will free on a pool's chunks. It
+ * includes thin segments, which count at full size until reported and measured, reservations from before an extent
+ * manager's restart, and the prefetched placements of responsive extent managers. Other thick reservations are about to
+ * be used, so they do not count.
  */
 final class Unsettled {
-    /** Twice the usual time between reports. Who has not reported for so long may never do it, and nobody is told to wait for that. */
+    /**
+     * Twice the usual report interval. A report that is this late may never come, so clients are not advised to wait
+     * for it.
+     */
     private static final long OVERDUE_MS = 120_000;
 
     private final ChunkTable chunks;
@@ -29,7 +33,7 @@ final class Unsettled {
     private final SpaceRowTable rows;
     private final TopologyOrder order;
 
-    /** By position: what the reservations that are overdue, or left by a restart, change of that. */
+    /** Corrections for overdue space and for reservations left by a restart, indexed by topology position. */
     private final long[] allocated;
 
     private final long[] prioritized;
@@ -50,9 +54,10 @@ final class Unsettled {
     }
 
     /**
-     * Looks at a tier of a pool.
+     * Computes the corrections for a pool's tier.
      *
-     * @param reporter row of an extent manager that is there to report, however late; or {@link RowTable#NONE}.
+     * @param reporter the row of an extent manager known to be responsive, which never counts as overdue, or
+     *     {@link RowTable#NONE}.
      */
     void begin(final int poolRow, final int tierCode, final int reporter, final long timestampMs) {
         pool = poolRow;
@@ -102,17 +107,20 @@ final class Unsettled {
         }
     }
 
-    /** Of what is allocated on the chunk at a position, bytes. */
+    /** Returns the allocated bytes that may become free on the chunk at a position. */
     long allocated(final int position) {
         return allocated[position] + transientBytes(position, 0) + transientBytes(position, SpaceClass.PRIORITIZED);
     }
 
-    /** Of its prioritized data, bytes. */
+    /** Returns the prioritized bytes that may become free on the chunk at a position. */
     long prioritized(final int position) {
         return prioritized[position] + transientBytes(position, SpaceClass.PRIORITIZED);
     }
 
-    /** Of what counts towards its oversubscription, bytes: no measurement lowers that. */
+    /**
+     * Returns the bytes counted towards the chunk's oversubscription that may become free. Measurements do not reduce
+     * these.
+     */
     long nominal(final int position) {
         return nominal[position] + space.term(order.chunk(position), tier, Term.PREFETCHED);
     }

@@ -1,7 +1,7 @@
 /**
- * Where a segment goes: the choice of chunks for new segments, and why there is none.
+ * Chooses the chunks for new and moved segments, and determines the reason when there is none.
  *
- * <p>A pure function of the tables and the request. Called by the space handlers.
+ * <p>The result depends only on the tables and the request. The handlers in {@code space} call this package.
  */
 @NullMarked
 package io.stowage.engine.placement;

@@ -28,9 +28,11 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
-/** What balance would move, and why it runs or not: planned anew for each answer, so it looks at every chunk. */
+/**
+ * Answers queries about the state and targets of balance. Each reply recomputes the targets, which scans every chunk.
+ */
 final class BalanceQueries {
-    /** The version of the schema that brought the states in which balance yields. */
+    /** The schema version that added the {@code WAITS_FOR_*} states. Older clients get STARTING instead. */
     private static final int YIELDING_SINCE_VERSION = 4;
 
     private final Replies replies;

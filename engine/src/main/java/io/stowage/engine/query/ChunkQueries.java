@@ -29,7 +29,7 @@ import io.stowage.engine.state.Term;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
-/** Chunks, and their space term by term. */
+/** Answers queries for the list of chunks and for their space accounting terms. */
 final class ChunkQueries {
     private final Replies replies;
     private final NodeTable nodes;
@@ -113,7 +113,10 @@ final class ChunkQueries {
                 .running(chunks.runningCommands(chunk));
     }
 
-    /** The last figures of an unresponsive chunk say nothing about now. Older daemons send zeros if they measure nothing. */
+    /**
+     * Writes the chunk's I/O load, or marks it unknown. An unresponsive chunk's values are outdated, and older daemons
+     * send zeros if they do not measure.
+     */
     private void encodeLoad(final ChunksReplyEncoder.RowsEncoder row, final int chunk) {
         final int health = chunks.health(chunk);
         final boolean isKnown = (health == Health.HEALTHY.value() || health == Health.WARNING.value())
@@ -167,7 +170,10 @@ final class ChunkQueries {
         replies.send(query, spaceReply.encodedLength());
     }
 
-    /** A tier that the chunk offers, or on which something is still counted. */
+    /**
+     * Returns whether a chunk's tier is listed: it is offered, or still has space counted. The index combines the chunk
+     * row and the tier.
+     */
     private boolean hasTier(final int index) {
         final int chunk = index / SpaceClass.TIERS;
         final int tier = index % SpaceClass.TIERS;

@@ -23,7 +23,7 @@ import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 
-/** Status, state hash, configuration and licence. */
+/** Answers queries for the cluster's status, state hash, settings and licence. */
 final class ClusterQueries {
     private static final Setting[] SETTINGS = Setting.values();
 

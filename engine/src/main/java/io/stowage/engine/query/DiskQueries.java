@@ -14,7 +14,7 @@ import io.stowage.engine.state.DiskTable.Field;
 import io.stowage.engine.state.Tables;
 import java.util.function.IntPredicate;
 
-/** What chunks tell of their disks, and their health scores. Below level 3 of the rules there is nothing. */
+/** Answers queries for disk measurements and health scores. The list is empty below feature level 3. */
 final class DiskQueries {
     private final Replies replies;
     private final ChunkTable chunks;

@@ -37,7 +37,10 @@ import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 
-/** The contract of a drain: whether a set of chunks can be emptied, how far that is, and what is left afterwards. None of the set is a destination for another. */
+/**
+ * Answers drain queries: whether a set of chunks can be emptied, the progress so far, and the pool's state afterwards.
+ * No chunk of the set counts as a destination.
+ */
 final class DrainQueries {
     private static final int CHUNK = 0;
     private static final int NODE = TopologyOrder.NODE + 1;
@@ -142,7 +145,7 @@ final class DrainQueries {
         replies.send(query, drainReply.encodedLength());
     }
 
-    /** The same of one chunk, in short. */
+    /** Answers a {@code RemovalQuery}, a short form of the drain query for one chunk. */
     void removal(final CommandContext query) {
         removalQuery.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
         clear();
@@ -264,7 +267,10 @@ final class DrainQueries {
                 .spreadMissingBytes(spreadMissingBytes);
     }
 
-    /** Less than half an extent is rounding. */
+    /**
+     * Returns the free space missing to preserve zone and rack spread. Less than half an extent is treated as rounding
+     * error.
+     */
     private long spreadMissingBytes() {
         if (cluster.level() < RulesLevel.V0_4) {
             return 0;
@@ -275,7 +281,7 @@ final class DrainQueries {
         return bytes < config.value(Setting.EXTENT_BYTES) / 2 ? 0 : bytes;
     }
 
-    /** By the targets and the headroom that were found last. */
+    /** Computes the drain's feasibility and missing space from the latest targets and headroom measurement. */
     private void judge(final long nowMs) {
         if (cluster.level() >= RulesLevel.V0_4) {
             feasibility = bounds.judge(leaves, nowMs);
@@ -291,7 +297,7 @@ final class DrainQueries {
         return headroom.missingBytes() == 0 && places() >= Math.max(1, headroom.widest());
     }
 
-    /** What holds nothing can always go. */
+    /** Returns whether the drain is known to be feasible, which it always is if the chunks are empty. */
     private boolean isFeasible(final long heldBytes) {
         return heldBytes == 0 || feasibility == Feasibility.YES;
     }
@@ -300,7 +306,7 @@ final class DrainQueries {
         return headroom.takers(RebuildHeadroom.nodesApart(config) ? NODE : CHUNK);
     }
 
-    /** Whether the widest extents have fewer domains of a level to stand in afterwards. */
+    /** Returns whether the drain leaves the widest extents fewer domains of a level to spread over. */
     private boolean loses(final int level) {
         int now = 0;
         int afterwards = 0;

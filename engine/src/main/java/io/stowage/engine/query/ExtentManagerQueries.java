@@ -31,7 +31,7 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
-/** Extent managers, and what each has reserved by version. */
+/** Answers queries for the list of extent managers and for their reservations by space version. */
 final class ExtentManagerQueries {
     private final Replies replies;
     private final ExtentManagerTable ems;
@@ -156,7 +156,10 @@ final class ExtentManagerQueries {
         replies.send(query, reservationsReply.encodedLength());
     }
 
-    /** The most commands of a kind that an extent manager may be running. From level 3 on, more than a lowered limit only where it told so. */
+    /**
+     * Returns the most commands of a kind that the extent manager can be running. From feature level 3 on, a quota
+     * counts above a lowered limit only if that many were reported as running.
+     */
     private int quotasOf(final int em, final CommandKind kind) {
         final long limit =
                 config.value(kind == CommandKind.SINK ? Setting.SINK_LIMIT_PER_CHUNK : Setting.ELEVATE_LIMIT);
@@ -179,7 +182,10 @@ final class ExtentManagerQueries {
         return sum;
     }
 
-    /** Widths are known by pool and tier: any of them may stand on the chunk. */
+    /**
+     * Returns the smallest width that the extent manager's extents on a chunk may have, or 0 if unknown. Widths are
+     * tracked only per pool and tier.
+     */
     private int narrowestOn(final int em, final int chunk) {
         long all = 0;
         for (int spaceClass = 0; spaceClass < SpaceClass.COUNT; spaceClass++) {

@@ -26,7 +26,10 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
-/** What each pool could lose. Looks at every chunk, once for each tier. */
+/**
+ * Answers queries for the losses that each pool could rebuild and the data that still fits. Scans every chunk for each
+ * tier.
+ */
 final class HeadroomQueries {
     private static final int CHUNK = 0;
     private static final int NODE = TopologyOrder.NODE + 1;
@@ -88,7 +91,7 @@ final class HeadroomQueries {
         replies.send(command, reply.encodedLength());
     }
 
-    /** Notes which tiers of which pools have capacity; a row is a tier of a pool. */
+    /** Marks the pool and tier combinations that have capacity, and returns the number of combinations. */
     private int findCapacity() {
         final int rowCount = pools.highWater() * SpaceClass.TIERS;
         for (int row = 0; row < rowCount; row++) {

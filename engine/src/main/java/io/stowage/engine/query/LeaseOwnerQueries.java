@@ -19,8 +19,10 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Which chunks of an extent should own its lease: healthy before ailing, not isolated before isolated, those that reach the others, then those that copy least; equals stay
- * in the order of the question, so that whoever prefers one names it first. Who is silent owns none. From feature level 4 on, chunks that are being removed come last, and sinks count as copies.
+ * Ranks an extent's chunks as candidates for its lease: healthy before degraded, then not isolated before isolated,
+ * then by fewest degraded paths to the others, then by fewest copies. Ties keep the query's order, so a client lists
+ * its preference first. Unresponsive chunks are omitted. From feature level 4 on, draining chunks come last and sinks
+ * count as copies.
  */
 final class LeaseOwnerQueries {
     private static final int REMOVING = 1 << 27;
@@ -110,7 +112,10 @@ final class LeaseOwnerQueries {
                 + Math.min(chunks.slots(chunk) + (hasTiering ? sinks(chunk) : 0), MOST_RUNNING);
     }
 
-    /** The chunk and the extent managers report the same running sinks, and either report may be the older one. */
+    /**
+     * Returns the chunk's running plus waiting sinks. The chunk and the extent managers both report the running ones,
+     * and either may be outdated, so the larger count is used.
+     */
     private int sinks(final int chunk) {
         int running = 0;
         int waiting = 0;

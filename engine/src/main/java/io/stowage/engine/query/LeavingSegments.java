@@ -14,7 +14,10 @@ import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** What extent managers have on chunks that are LOST or REMOVING. Counted for whoever asks, so that no report pays for it. */
+/**
+ * Counts each extent manager's segments and reservations on LOST or REMOVING chunks. It counts on demand, to keep
+ * reports cheap.
+ */
 final class LeavingSegments {
     private final ClusterTable cluster;
     private final ChunkTable chunks;
@@ -36,7 +39,7 @@ final class LeavingSegments {
         leaving = new int[chunks.capacity()];
     }
 
-    /** Finds these chunks: once before any number of extent managers is told. */
+    /** Collects the LOST and REMOVING chunks. Call it once before a series of calls to {@link #encode}. */
     void survey() {
         leavingCount = 0;
         if (cluster.count(Count.LOST) + cluster.count(Count.REMOVING) > 0) {
@@ -57,7 +60,10 @@ final class LeavingSegments {
         reply.segmentsOnLost(onLost).segmentsOnRemoving(onRemoving).reservedOnLeaving(reserved);
     }
 
-    /** By the shorter way: one lost disk must not cost a walk through all rows of a large cluster. */
+    /**
+     * Counts reported segments by chunk lookup or by scanning the extent manager's rows, whichever is shorter. One lost
+     * disk must not cause a scan of all rows in a large cluster.
+     */
     private void countReported(final int em) {
         if (leavingCount * SpaceClass.COUNT < ems.spaceRows(em)) {
             for (int i = 0; i < leavingCount; i++) {

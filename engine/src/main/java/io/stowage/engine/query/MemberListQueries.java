@@ -9,7 +9,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.MemberListTable;
 import java.util.function.Consumer;
 
-/** Where the members of the cluster shall run, and their status, which the host supplies. */
+/** Answers queries for the member list, and for member status, which the server supplies. */
 final class MemberListQueries {
     private final Replies replies;
     private final MemberListTable members;

@@ -4,8 +4,8 @@ import io.stowage.engine.command.Replies;
 import java.util.function.IntPredicate;
 
 /**
- * Which rows of a table a listing answers with: those in use behind the cursor, as many as are wanted and fit into one
- * page. The cursor is a row number, so that a listing never repeats or skips what stays in place between two pages.
+ * Selects the table rows for one page of a listing: the used rows from the cursor on, up to the requested count and the
+ * size limit. The cursor is a row number, so rows that stay in place between pages are never repeated or skipped.
  */
 final class Page {
     private static final int HEADROOM = 512;
@@ -15,10 +15,10 @@ final class Page {
     private int next;
 
     /**
-     * Lays out a page.
+     * Selects the rows of a page.
      *
-     * @param after    cursor of the query; 0: from the start.
-     * @param pageSize entries wanted at most; 0: as many as fit.
+     * @param after the query's cursor, or 0 for the first page.
+     * @param pageSize the maximum number of entries, or 0 for as many as fit.
      */
     void lay(
             final long after,

@@ -42,7 +42,7 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import java.util.function.Consumer;
 
-/** From a query to what answers it. */
+/** Validates each query and routes it to its handler. */
 public final class QueryDispatcher {
     private final Replies replies;
     private final ClusterTable cluster;
@@ -83,20 +83,20 @@ public final class QueryDispatcher {
     }
 
     /**
-     * What the host knows of the newest level of the rules, for the status.
+     * Sets the members that have not agreed to the newest feature level, for status replies.
      *
-     * @param members that have not agreed to it, a bit each.
+     * @param members one bit per member.
      */
     public void levelHeldBy(final long members) {
         clusterQueries.levelHeldBy(members);
     }
 
-    /** Who adds the host's own troubles, each time that they are asked for. */
+    /** Sets the callback that adds the server's own faults on each fault query. */
     public void troublesOfHost(final Consumer<Troubles> host) {
         troubleQueries.troublesOfHost(host);
     }
 
-    /** Who writes the rows of the members' status. */
+    /** Sets the callback that writes the rows of member status replies. */
     public void memberStatusOfHost(final Consumer<MemberStatusReplyEncoder> host) {
         memberListQueries.statusOfHost(host);
     }

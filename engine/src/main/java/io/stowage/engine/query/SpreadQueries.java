@@ -26,7 +26,9 @@ import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 
-/** What the data of each pool survives, and whether that is known for all of it. */
+/**
+ * Answers queries for the failures that each pool's data survives, and whether current reports cover all of that data.
+ */
 final class SpreadQueries {
     private final Tables tables;
     private final Replies replies;
@@ -101,7 +103,10 @@ final class SpreadQueries {
         }
     }
 
-    /** Marks what is known without a walk over its rows. True if that covers all places, as it does in most clusters. */
+    /**
+     * Marks the pool tiers in which the extent manager is known to have data, without scanning its rows. Returns true
+     * if all tiers with capacity are then marked, as in most clusters.
+     */
     private boolean markKnownPlaces(final int em) {
         boolean isAllMarked = true;
         for (int place = 0; place < places(); place++) {

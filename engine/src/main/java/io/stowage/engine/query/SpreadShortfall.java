@@ -10,11 +10,13 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Estimates how much of a drain finds no free space that keeps its spread. A segment keeps it in its own domain, or in one without a sibling. Free space
- * ends where placement gives up spread: at the high-water mark, or at the mean fill above it.
+ * Estimates how much drained data will find no free space that preserves its spread. A segment preserves it by staying
+ * in its domain, or moving to one without a sibling. Free space counts up to where placement gives up spread: the
+ * high-water mark, or the mean usage if that is higher.
  *
- * <p>The server does not know where siblings are, and takes them to be distributed as the data is. For k = 1 to w - 1 it takes the k domains whose free space
- * siblings block most; the segments with a sibling in each of these must fit into all the others (Hall's condition).
+ * <p>The engine does not know where siblings are, and assumes that they are distributed like the data. For k from 1 to
+ * width - 1, it takes the k domains whose free space is most blocked by siblings. The segments with a sibling in each
+ * of these must fit in the other domains (Hall's condition).
  *
  * <pre>
  *  3 racks, 3 replicas: every segment has siblings in both other racks, so its own rack must take all
@@ -26,10 +28,10 @@ final class SpreadShortfall {
     private final TopologyOrder order;
     private final BalanceTargets targets;
 
-    // By domain.
+    // Stored bytes, indexed by domain.
     private final long[] held;
     private final long[] leaving;
-    /** Free space after what leaves the domain itself; negative: so much has to go elsewhere. */
+    /** Each domain's free bytes minus its own drained data. If negative, that much must go to other domains. */
     private final long[] spare;
 
     private final int[] blocking;
@@ -45,7 +47,10 @@ final class SpreadShortfall {
         blocking = new int[Limits.MAX_SEGMENTS_PER_EXTENT];
     }
 
-    /** At a level of {@link TopologyOrder}, by the targets that were found last; bytes as stored. */
+    /**
+     * Returns the stored bytes that cannot keep their spread at a {@link TopologyOrder} level, based on the latest
+     * targets.
+     */
     long missingBytes(final int level, final int width) {
         collect(level);
         long total = 0;
@@ -86,13 +91,19 @@ final class SpreadShortfall {
         }
     }
 
-    /** A drain waits for chunks that are silent or in maintenance, so their space counts. */
+    /**
+     * Returns whether the chunk's free space counts. It does even if the chunk is unresponsive or in maintenance,
+     * because a drain waits for it.
+     */
     private boolean takesOrReturns(final int chunk) {
         return chunks.health(chunk) != Health.WARNING.value()
                 && (chunks.isolation(chunk) & ~ChunkTable.MAINTENANCE_BIT) == 0;
     }
 
-    /** Of the domains that are not among the first so many blocking ones; {@link RowTable#NONE} where none has both data and free space. */
+    /**
+     * Returns the domain with the largest product of data and free space, apart from the first {@code count} blocking
+     * ones, or {@link RowTable#NONE} if none has both.
+     */
     private int mostBlocked(final int count) {
         int most = RowTable.NONE;
         double mostWeight = 0;
@@ -110,7 +121,10 @@ final class SpreadShortfall {
         return most;
     }
 
-    /** What has a sibling in each of the first so many blocking domains, and does not fit into its own. */
+    /**
+     * Estimates the drained bytes that have a sibling in each of the first {@code count} blocking domains and do not
+     * fit in their own.
+     */
     private long overflow(final int count, final int width, final long total) {
         double overflow = 0;
         for (int domain = 0; domain < domains; domain++) {

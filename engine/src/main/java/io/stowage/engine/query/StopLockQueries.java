@@ -12,7 +12,7 @@ import io.stowage.engine.state.StopCheckTable.Field;
 import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
 
-/** Who holds the stop lock. */
+/** Answers queries for the holder of the stop lock. */
 final class StopLockQueries {
     private final StopCheckTable checks;
     private final StopNodeTable sets;

@@ -3,21 +3,21 @@ package io.stowage.engine.query;
 import io.stowage.engine.state.ClusterTable;
 
 /**
- * A range for the end of a drain or of balance. Before much has moved it goes by slots and by how long copies have taken; from then on by the speed so far. The end is
- * slower than the middle, when few chunks or extent managers are left at work, so the range reaches further up than down. {@code stowage bench rebalance} counts how often it
- * holds.
+ * Estimates a range for the remaining time of a drain or balance run. At first it uses slot counts and past copy times,
+ * and later also the observed rate. The range extends further up than down, because the end is slower, when few chunks
+ * or extent managers are still working. {@code stowage bench rebalance} measures how often it is right.
  */
 final class TimeLeft {
-    /** One part in so many must have moved before the speed is believed. */
+    /** The observed rate is used once the total divided by this has moved. */
     private static final int TELLING_SHARE = 20;
 
-    /** Copies may become twice as fast or slow, and the speed so far may be off by half. */
+    /** The uncertainty factor: copy speed may double or halve, and the observed rate may be off by half. */
     private static final double MARGIN = 3;
 
-    /** The last few segments may take one part in so many of the time so far, however little they are. */
+    /** The last few segments may take the elapsed time divided by this, however small they are. */
     private static final int TAIL_SHARE = 10;
 
-    /** Extent managers report each minute, unless they are told otherwise, and a move may show only then. */
+    /** The default report interval of extent managers. A finished move may not show before the next report. */
     static final long REPORT_MS = 60_000;
 
     private final ClusterTable cluster;
@@ -29,10 +29,10 @@ final class TimeLeft {
     }
 
     /**
-     * Finds the range.
+     * Computes the range; both ends are 0 if it is unknown.
      *
-     * @param rounds copies that the busiest chunk has yet to make one after the other.
-     * @param waitMs that the end may be late in any case.
+     * @param rounds the successive rounds of copies that the busiest chunk still needs.
+     * @param waitMs a fixed delay added to the upper end.
      */
     void find(final long leftBytes, final long movedBytes, final long runningMs, final long rounds, final long waitMs) {
         final long copyMs = cluster.repositionMs();
@@ -41,7 +41,7 @@ final class TimeLeft {
                 runningMs > 0 && movedBytes > 0 && movedBytes >= (leftBytes + movedBytes) / TELLING_SHARE;
         final double leftPerMoved = isTelling ? (double) leftBytes / movedBytes : 0;
         final double bySpeedMs = isTelling ? runningMs * leftPerMoved : bySlotsMs;
-        // What is known lags behind: it may have moved in less time, and more may have moved since.
+        // Reports lag: the data may have moved in less time, and more may have moved since.
         final long lagMs = copyMs + REPORT_MS;
         final double shortMs = Math.max(Math.min(bySpeedMs, bySlotsMs), (runningMs - lagMs) * leftPerMoved - lagMs);
         final double longMs = Math.max(bySpeedMs, bySlotsMs);

@@ -25,7 +25,7 @@ import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 import org.agrona.MutableDirectBuffer;
 
-/** Nodes, zones, racks, bricks and pools. */
+/** Answers queries for nodes, zones, racks, bricks and pools. */
 final class TopologyQueries {
     private final Replies replies;
     private final ClusterTable cluster;

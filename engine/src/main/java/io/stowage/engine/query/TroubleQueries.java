@@ -18,9 +18,12 @@ import io.stowage.engine.state.Troubles.Trouble;
 import io.stowage.engine.table.RowTable;
 import java.util.function.Consumer;
 
-/** The troubles that still last. */
+/** Answers queries for the faults that are still active. */
 final class TroubleQueries {
-    /** Whoever is refused tries again within seconds; one that does not was stopped. */
+    /**
+     * Faults that recur expire after this time. A refused client retries within seconds, so one that does not has been
+     * stopped.
+     */
     private static final long RETRY_MS = 30_000;
 
     private final Replies replies;
@@ -73,7 +76,10 @@ final class TroubleQueries {
         replies.send(query, reply.encodedLength());
     }
 
-    /** Read from the tables: those who have not spoken since a restore cannot keep telling it. */
+    /**
+     * Adds faults for clients that have not reported since a restore. They are derived from the tables, because no
+     * message arrives to renew them.
+     */
     private void addRestore(final Troubles told, final long nowMs) {
         int outdated = 0;
         for (int em = 0; em < ems.highWater(); em++) {
@@ -141,7 +147,7 @@ final class TroubleQueries {
             return chunk != RowTable.NONE;
         }
         if (trouble.kind == TroubleKind.CAPACITY_UNLICENSED) {
-            // A later keepalive without changes is not logged, and so does not settle it.
+            // A later keepalive without changes is not logged, and so does not clear the fault.
             return trouble.toldAtMs >= chunks.lastKeepAliveMs(chunk);
         }
         final boolean hasMovedThere = nodes.findByIp(trouble.ipHigh, trouble.ipLow) == chunks.node(chunk)

@@ -1,8 +1,4 @@
-/**
- * Answers from the state; changes nothing and is never logged.
- *
- * <p>Called by the engine.
- */
+/** Handlers for queries, which only read the state and are never logged. */
 @NullMarked
 package io.stowage.engine.query;
 

@@ -8,9 +8,12 @@ import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** How long an extent manager is silent, and how long it keeps its slots. As for chunks, Stowage's own pauses do not count. */
+/**
+ * Computes how long an extent manager has been unresponsive, and when its slots expire. As for chunks, Stowage's own
+ * pauses do not count.
+ */
 public final class ExtentManagerSilence {
-    /** Below level 3 of the rules slots do not come back by themselves. */
+    /** Means that slots never expire, as below feature level 3. */
     private static final long NEVER = -1;
 
     private final ClusterTable cluster;
@@ -23,19 +26,25 @@ public final class ExtentManagerSilence {
         ems = tables.ems;
     }
 
-    /** The session time that extent managers are told; 0: they have none. */
+    /** Returns the session timeout sent to extent managers, or 0 below feature level 3, which has none. */
     public long sessionTimeoutMs() {
         return expires() ? config.value(Setting.EM_SESSION_TIMEOUT_MS) : 0;
     }
 
-    /** For operators: how long it is silent; 0 within its session time, or where it was never heard. */
+    /**
+     * Returns the time since the extent manager was last seen, or 0 if that is within the session timeout or it has
+     * never connected.
+     */
     public long silentMs(final int em, final long nowMs) {
         final long silentMs = expires() ? sinceAliveMs(em, nowMs) : nowMs - ems.lastSeenMs(em);
         final long timeoutMs = expires() ? sessionTimeoutMs() : Setting.EM_SESSION_TIMEOUT_MS.defaultValue();
         return ems.incarnation(em) != 0 && silentMs > timeoutMs ? silentMs : 0;
     }
 
-    /** For operators: time until its slots come back; 0: it is not silent, or holds none; -1: never. */
+    /**
+     * Returns the time until the extent manager's slots expire: 0 if it is responsive or holds none, or -1 if they
+     * never do.
+     */
     public long slotsBackInMs(final int em, final long nowMs) {
         if (!holdsSlots(em) || silentMs(em, nowMs) == 0) {
             return 0;
@@ -47,7 +56,10 @@ public final class ExtentManagerSilence {
         return ems.firstReposition(em) != RowTable.NONE || ems.firstQuota(em) != RowTable.NONE;
     }
 
-    /** How much longer it may be silent and keep its slots. */
+    /**
+     * Returns how much longer the extent manager can be unresponsive before its slots expire. Negative if they are
+     * overdue.
+     */
     long leftMs(final int em, final long nowMs) {
         return sessionTimeoutMs() + config.value(Setting.COPY_DEADLINE_MS) - sinceAliveMs(em, nowMs);
     }

@@ -4,17 +4,21 @@ import io.stowage.engine.state.QuotaTable;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Who gets how many of the slots that several extent managers share. First comes who waits with nothing, by the longest wait; the rest is divided in proportion to what
- * waits, rounded down, and what is left goes to who waits most. Where somebody still has nothing, the largest holders give a slot up; where everybody has one, who had it
- * longest, once something ran on it.
+ * Divides a shared concurrency limit among extent managers. Those waiting without any slot come first, longest wait
+ * first. The rest is divided in proportion to demand, rounded down, with the remainder going to the largest demand. If
+ * some still have no slot, the largest holders give one up. If all hold just one, the longest holder does, once it has
+ * used it.
  */
 final class QuotaDivision {
     private static final int NOBODY = RowTable.NONE;
 
-    /** Who has a single slot keeps it so long, though others have none: a few commands run on it, and it is not always on its way. */
+    /**
+     * The minimum time for which a single slot is kept while others wait, so that it runs a few commands instead of
+     * always being in transfer.
+     */
     private static final long QUANTUM_MS = 10_000;
 
-    /** Changes an allowance, and with it the bound. */
+    /** Applies a new allowance to a quota row, and raises its bound if necessary. */
     @FunctionalInterface
     interface Changes {
         void allow(int row, int commands);
@@ -50,13 +54,13 @@ final class QuotaDivision {
         }
     }
 
-    /** Takes back all that is allowed beyond a limit, also a holder's last slot. */
+    /** Reduces the allowances to a total of {@code limit}, even if that takes a holder's last slot. */
     void cutTo(final int chunk, final int kind, final int limit, final Changes changes) {
         final int first = rows.firstSharing(chunk, kind);
         count(first, limit);
         for (int over = allowed - limit; over > 0; ) {
             final int row = holder(first, true);
-            // In large steps, for each is a message: down to the mean that the limit leaves.
+            // Cut down to the mean share in one step, because each step sends a message.
             final int cut = Math.clamp(rows.allowance(row) - limit / holders(first), 1, over);
             changes.allow(row, rows.allowance(row) - cut);
             over -= cut;
@@ -94,7 +98,10 @@ final class QuotaDivision {
         return Math.max(0, rows.runs(row) + rows.waits(row) - rows.allowance(row));
     }
 
-    /** Who waits with nothing for the longest time, if a slot is free; a bound that is left over from before needs none. */
+    /**
+     * Returns the row that has waited longest without a slot, if one is free or its own bound still covers one.
+     * Otherwise returns {@link #NOBODY}.
+     */
     private int longestWithNothing(final int first) {
         int longest = NOBODY;
         for (int row = first; row != NOBODY; row = rows.nextSharing(row)) {
@@ -105,7 +112,7 @@ final class QuotaDivision {
         return longest != NOBODY && (free > 0 || (free == 0 && rows.bound(longest) > 0)) ? longest : NOBODY;
     }
 
-    /** By time, and then by extent manager, so that the order of the rows does not matter. */
+    /** Compares two rows by time and then by extent manager, so that the result does not depend on their list order. */
     private boolean isEarlier(final int row, final int other) {
         return rows.sinceMs(row) < rows.sinceMs(other)
                 || (rows.sinceMs(row) == rows.sinceMs(other) && rows.em(row) < rows.em(other));
@@ -128,7 +135,7 @@ final class QuotaDivision {
         }
     }
 
-    /** Who wants most; of those that want as much, who has had the least for the longest time. */
+    /** Returns the row with the largest unmet demand. Ties go to the earliest. */
     private int neediest(final int first) {
         int neediest = NOBODY;
         for (int row = first; row != NOBODY; row = rows.nextSharing(row)) {
@@ -140,7 +147,10 @@ final class QuotaDivision {
         return neediest;
     }
 
-    /** Who has most; of those that have as much, who has had it longest. The last slot only goes on once something ran on it, or it would go round for ever. */
+    /**
+     * Returns the row that should give up a slot: the largest allowance, with ties going to the longest holder. Unless
+     * over the limit, a last slot is taken only after it has been used, or it would circulate forever.
+     */
     private int holder(final int first, final boolean isOverLimit) {
         int holder = NOBODY;
         for (int row = first; row != NOBODY; row = rows.nextSharing(row)) {

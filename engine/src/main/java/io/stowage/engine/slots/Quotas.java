@@ -21,14 +21,16 @@ import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 
 /**
- * How many commands each extent manager may run that need no reservation: sinks for each lease owner, and elevates in the whole cluster.
+ * Limits how many sinks (per lease owner) and elevates (per cluster) each extent manager may run at once, independently
+ * of reservations.
  *
- * <p>Messages may be lost, late or doubled, and both sides may restart. So two figures are kept for each extent manager: its <em>allowance</em>, and its
- * <em>bound</em>, the most that it may be running under whatever allowance it has heard of. The bounds of all together never pass the limit, unless that is lowered. What
- * is taken away leaves the allowance at once, and the bound when a report proves that the extent manager has heard of it, and how many still run.
+ * <p>Messages can be lost, delayed or duplicated, and either side can restart. Each quota therefore has an
+ * <em>allowance</em> and a <em>bound</em>: the most that can be running under any allowance that the extent manager may
+ * still hold. The sum of the bounds never exceeds the limit, unless the limit is lowered. A reduction lowers the
+ * allowance at once, but the bound only when a heartbeat acknowledges it and reports how many commands still run.
  *
- * <p>Each change of an allowance has a number, and an extent manager takes over none that is older than what it has. So a report that names the newest number proves that
- * no older allowance can come into force any more.
+ * <p>Allowance changes are numbered, and an extent manager ignores any older than its current one. A heartbeat with the
+ * newest number thus proves that no older allowance can take effect.
  */
 public final class Quotas implements QuotaDivision.Changes {
     private static final int CLUSTER = RowTable.NONE;
@@ -64,7 +66,7 @@ public final class Quotas implements QuotaDivision.Changes {
         return (int) Math.min(config.value(Setting.ELEVATE_LIMIT), bound == 0 ? Long.MAX_VALUE : bound - 1);
     }
 
-    /** Takes what an extent manager runs and wants, and divides anew what it shares with others. */
+    /** Stores the running and waiting commands from a heartbeat, and redistributes the affected quotas. */
     public void report(final CommandContext from, final int em, final EmHeartbeatDecoder.QuotasDecoder told) {
         command = from;
         speaker = em;
@@ -80,7 +82,7 @@ public final class Quotas implements QuotaDivision.Changes {
         }
     }
 
-    /** Elevates belong to the whole cluster, whatever chunk is named. */
+    /** Returns the chunk row that a quota applies to. Elevate quotas are cluster-wide, whatever chunk is named. */
     private int chunkOf(final int kind, final int id) {
         return kind == CommandKind.ELEVATE.value() ? CLUSTER : chunks.findById(id);
     }
@@ -97,7 +99,8 @@ public final class Quotas implements QuotaDivision.Changes {
                 return;
             }
             row = rows.create(ems, speaker, chunk, kind);
-            // After a lost state, a removal or a long silence it may run, or think it may, what nobody allows.
+            // After a state loss, a removal or an expiry, it may run commands or hold an allowance that the engine does
+            // not know of.
             if (runs > 0 || (allowed > 0 && cluster.level() >= RulesLevel.V0_3)) {
                 rows.allowance(row, 0, cluster.nextQuotaChange());
                 rows.bound(row, runs);
@@ -113,7 +116,7 @@ public final class Quotas implements QuotaDivision.Changes {
         rows.reported(row, runs, waits);
     }
 
-    /** Whether a report proves that no older allowance can come into force any more. */
+    /** Returns whether a heartbeat acknowledges the latest allowance change, so that no older one can take effect. */
     private boolean hasHeard(final int row, final long seen) {
         return seen == rows.change(row);
     }
@@ -127,7 +130,7 @@ public final class Quotas implements QuotaDivision.Changes {
     @Override
     public void allow(final int row, final int commands) {
         if (rows.allowance(row) == 0 && cluster.level() < RulesLevel.V0_4) {
-            // It must run something before it is asked to pass the slot on.
+            // It must use the new slot before it can be made to pass it on.
             rows.reported(row, 0, rows.waits(row));
         }
         if (rows.allowance(row) == 0 || commands == 0) {
@@ -140,7 +143,10 @@ public final class Quotas implements QuotaDivision.Changes {
         }
     }
 
-    /** Whoever speaks is answered; the others are told at once. */
+    /**
+     * Sends a changed allowance to its extent manager as an event. The sender of the current heartbeat gets it in the
+     * reply instead.
+     */
     private void tell(final int row) {
         news.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader())
                 .position(command.position())
@@ -161,7 +167,7 @@ public final class Quotas implements QuotaDivision.Changes {
         return rows.chunk(row) == CLUSTER ? 0 : chunks.id(rows.chunk(row));
     }
 
-    /** Answers a report: what the extent manager does not have yet of what it asked about. */
+    /** Appends to a heartbeat reply the allowances that the extent manager listed but has not yet received. */
     public void answer(final int em, final EmHeartbeatDecoder.QuotasDecoder told, final EmHeartbeatReplyEncoder reply) {
         final EmHeartbeatReplyEncoder.QuotasEncoder quotas = reply.quotasCount(told.count());
         while (told.hasNext()) {
@@ -180,21 +186,24 @@ public final class Quotas implements QuotaDivision.Changes {
         quotas.resetCountToIndex();
     }
 
-    /** A new incarnation begins without allowances; what the one before ran may run on. */
+    /**
+     * Sets a restarted extent manager's allowances to zero. The bounds remain, because its earlier commands may still
+     * be running.
+     */
     public void restarted(final int em) {
         for (int row = ems.firstQuota(em); row != RowTable.NONE; row = rows.next(row)) {
             rows.allowance(row, 0, cluster.nextQuotaChange());
         }
     }
 
-    /** An extent manager goes, and what it ran with it. */
+    /** Deletes all quotas of a removed extent manager. */
     public void forget(final int em) {
         while (ems.firstQuota(em) != RowTable.NONE) {
             rows.remove(ems, ems.firstQuota(em));
         }
     }
 
-    /** An extent manager was silent for too long. It is told, for its session may have lasted. */
+    /** Revokes all quotas of an unresponsive extent manager. It is notified, because its session may still be open. */
     void expire(final CommandContext from, final int em) {
         command = from;
         while (ems.firstQuota(em) != RowTable.NONE) {
@@ -202,7 +211,7 @@ public final class Quotas implements QuotaDivision.Changes {
         }
     }
 
-    /** Takes back at once what is allowed beyond the limits, which may have been lowered. */
+    /** Immediately cuts the allowances to the sink and elevate limits, which may have been lowered. */
     public void enforceLimits(final CommandContext from) {
         enforceElevateLimit(from);
         final int sink = CommandKind.SINK.value();
@@ -211,7 +220,7 @@ public final class Quotas implements QuotaDivision.Changes {
         }
     }
 
-    /** The same of elevates alone, whose limit follows the free space from feature level 4 on. */
+    /** Immediately cuts the elevate allowances to their limit, which depends on free space from feature level 4 on. */
     public void enforceElevateLimit(final CommandContext from) {
         command = from;
         speaker = RowTable.NONE;
@@ -225,7 +234,10 @@ public final class Quotas implements QuotaDivision.Changes {
         rows.remove(ems, row);
     }
 
-    /** A chunk goes, and nobody sinks from it any more. All are told, for a chunk of the same id may come. */
+    /**
+     * Revokes the sink quotas of a removed chunk. Their holders are notified, because a chunk with the same ID may
+     * register later.
+     */
     public void chunkRemoved(final CommandContext from, final int chunk) {
         command = from;
         final int kind = CommandKind.SINK.value();
@@ -234,7 +246,7 @@ public final class Quotas implements QuotaDivision.Changes {
         }
     }
 
-    /** Whether every row is in its lists, and holds no more than it may. */
+    /** Checks that every quota row is linked and indexed, and that its allowance is within its bound. */
     public void verify() {
         int found = 0;
         for (int em = 0; em < ems.highWater(); em++) {

@@ -8,8 +8,9 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Takes back the slots of an extent manager that was silent for its session time and the deadline of a copy. By then its SDK has told it to stop, or it is dead and the
- * chunks have given up. What it reserved stays until its next report: a copy may have been written to its end.
+ * Reclaims the slots and quotas of an extent manager that has been unresponsive for its session timeout plus the copy
+ * deadline. By then either its SDK has stopped the copies, or it is dead and the chunks have abandoned them. Its
+ * reserved space remains until its next report, because a copy may have completed.
  */
 public final class SlotExpiry {
     private final ClusterTable cluster;
@@ -28,7 +29,7 @@ public final class SlotExpiry {
         this.quotas = quotas;
     }
 
-    /** The rules rose to level 3. Nobody was told of a session time before, so all silence counts from now. */
+    /** Starts all timeouts when the feature level rises to 3, because extent managers had no session timeout before. */
     public void begin(final CommandContext command) {
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em)) {
@@ -37,7 +38,7 @@ public final class SlotExpiry {
         }
     }
 
-    /** A tick, from level 3 of the rules on. */
+    /** Reclaims overdue slots. Called on each tick from feature level 3 on. */
     public void onTick(final CommandContext command) {
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em) && silence.holdsSlots(em) && silence.leftMs(em, command.timestampMs()) < 0) {

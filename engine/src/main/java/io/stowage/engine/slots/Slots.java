@@ -19,15 +19,16 @@ import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 
 /**
- * The slots of the chunks, of which a reposition holds one at each end while it runs: who has them, who waits for them, and who is told that one is free.
+ * Tracks the slots that limit concurrent copies on each chunk, and notifies waiting extent managers when one becomes
+ * free. A running reposition holds one slot on its destination and one on each source.
  *
- * <p>What an extent manager runs never holds more slots than are counted here: they are taken with the space, before it hears of them, and free only once it
- * says that the reposition has ended.
+ * <p>The counts never understate what is running: slots are taken together with the space, before the extent manager
+ * receives the grant, and are freed only when it reports the end or its slots expire.
  */
 public final class Slots {
     private static final int MOST_REDUNDANCY = 0xFF;
 
-    /** From level 3 of the rules on, the urgencies below this are those of moves. */
+    /** The lowest urgency of a rebuild from feature level 3 on. Lower values denote moves. */
     private static final int LEAST_OF_REBUILDS = MovePurpose.values().length;
 
     private final ClusterTable cluster;
@@ -49,25 +50,29 @@ public final class Slots {
         this.replies = replies;
     }
 
-    /** Repositions of an extent manager that hold slots. */
+    /** Returns the number of the extent manager's repositions that hold slots. */
     public int held(final int em) {
         return running.countOf(em);
     }
 
-    /** How urgent a rebuild is. Who may lose fewer segments goes first, then whose volume matters more. Below level 3 of the rules moves rank alike. */
+    /**
+     * Returns a rebuild's urgency, which is higher for less remaining redundancy, then for higher volume priority.
+     * Below feature level 3, moves are ranked this way too.
+     */
     public int urgency(final int redundancyLeft, final int volumePriority) {
         final int urgency = (MOST_REDUNDANCY - redundancyLeft) << Byte.SIZE | volumePriority;
         return cluster.level() >= RulesLevel.V0_3 ? Math.max(LEAST_OF_REBUILDS, urgency) : urgency;
     }
 
-    /** How urgent a move is. */
+    /** Returns a move's urgency, which is lower than that of any rebuild. */
     public static int urgency(final MovePurpose purpose) {
         return purpose.ordinal();
     }
 
     /**
-     * Whether a chunk has a slot to give. A move gets none while something more urgent waits there; but where nothing runs, nothing would ever end that wait, which is
-     * for another chunk then.
+     * Returns whether a reposition of this urgency can get a slot on the chunk. A move cannot while something more
+     * urgent waits there, unless the chunk is idle: that waiter is then blocked by another chunk, and nothing here
+     * would ever dequeue it.
      */
     public boolean isFree(final int chunk, final int urgency) {
         return free(chunk, urgency) > 0
@@ -84,17 +89,17 @@ public final class Slots {
         return urgency < LEAST_OF_REBUILDS && cluster.level() >= RulesLevel.V0_3;
     }
 
-    /** {@return whether another reposition can be counted} */
+    /** {@return whether the table of running repositions has a free row} */
     public boolean hasRoom() {
         return !running.isFull();
     }
 
     /**
-     * Takes a slot at the destination and at each source that is read.
+     * Takes a slot on the destination and on each source that is read, and returns the reposition's number.
      *
-     * @param em          row of the extent manager that runs the reposition.
-     * @param destination row of the chunk that is written.
-     * @param sourceCount how many of these are read, the first ones.
+     * @param em the row of the extent manager that runs it.
+     * @param destination the row of the chunk to be written.
+     * @param sourceCount the number of leading {@code sources} that are read.
      */
     public long take(
             final int em,
@@ -112,21 +117,22 @@ public final class Slots {
         return number;
     }
 
-    /** One reposition ended; nothing happens where it is unknown, or somebody else's. */
+    /** Ends one reposition and frees its slots. Does nothing if it is unknown or belongs to another extent manager. */
     public void end(final CommandContext command, final int em, final long number) {
         final int row = running.find(number);
         if (row != RowTable.NONE && running.em(row) == em) {
-            // Unless very many began at once, the number is the time.
+            // The number is the start time, unless very many repositions started at once.
             cluster.repositionTook(Math.max(0, command.timestampMs() - number));
             release(command, row);
         }
     }
 
     /**
-     * Those of an extent manager ended whose numbers lie between two, both included, and whose space version is below one.
+     * Ends an extent manager's repositions numbered from {@code first} to {@code last}, inclusive, whose space version
+     * is less than {@code below}.
      *
-     * @param from row to begin with, whose number may be too high.
-     * @return the first row whose number is too low, or {@link RowTable#NONE}.
+     * @param from the row at which to start in its list, which is sorted newest first.
+     * @return the first row numbered below {@code first}, or {@link RowTable#NONE}.
      */
     public int endBetween(
             final CommandContext command, final int from, final long first, final long last, final long below) {
@@ -141,7 +147,7 @@ public final class Slots {
         return row;
     }
 
-    /** An extent manager goes: what it ran counts no longer. */
+    /** Frees all slots of a removed or expired extent manager, and drops it from the wait queues. */
     public void forget(final CommandContext command, final int em) {
         waiters.forgetExtentManager(em);
         while (ems.firstReposition(em) != RowTable.NONE) {
@@ -167,12 +173,15 @@ public final class Slots {
         }
     }
 
-    /** Has an extent manager wait for a slot of a chunk. */
+    /** Queues an extent manager for notification when the chunk has a free slot. */
     public void await(final int chunk, final int em, final int urgency) {
         waiters.add(chunk, em, urgency);
     }
 
-    /** A slot of a chunk is free: as many are told as there are free ones, for those that were told before may have had no use for theirs. */
+    /**
+     * Notifies as many of the chunk's waiters as it has free slots, because those notified earlier may not have used
+     * theirs.
+     */
     private void tellFirst(final CommandContext command, final int chunk) {
         for (int told = 0; waiters.firstUrgency(chunk) != RowTable.NONE; told++) {
             final int free = free(chunk, waiters.firstUrgency(chunk));
@@ -197,12 +206,12 @@ public final class Slots {
         }
     }
 
-    /** A chunk goes, at which no slot is held. */
+    /** Clears the wait queue of a removed chunk, which must hold no slots. */
     public void chunkRemoved(final int chunk) {
         waiters.forgetChunk(chunk);
     }
 
-    /** Counts the slots anew. */
+    /** Checks the slot counts against the running repositions. */
     public void verify() {
         final int[] held = new int[Math.max(1, chunks.highWater())];
         int found = 0;

@@ -1,5 +1,6 @@
 /**
- * Who may run how many commands: slots of repositions, which are taken with their space, and quotas for what needs no space.
+ * Concurrency limits: slots for repositions, which are taken together with their space, and quotas for sinks and
+ * elevates.
  */
 @NullMarked
 package io.stowage.engine.slots;

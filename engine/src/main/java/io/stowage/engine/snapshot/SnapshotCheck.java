@@ -6,13 +6,13 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the bytes of a snapshot are those that were written, without an engine to load them into: the hash of its header and
- * of each table. Whether it fits the limits of an engine, only loading it tells.
+ * Verifies the checksums of a snapshot's header and tables without loading it. It does not check whether the snapshot
+ * fits an engine's limits.
  */
 public final class SnapshotCheck {
     private SnapshotCheck() {}
 
-    /** Reads every byte: what is wrong with it, or null. */
+    /** Checks the whole snapshot. Returns a description of the first problem, or null if there is none. */
     public static @Nullable String fault(final DirectBuffer source, final int offset, final int length) {
         if (length < SnapshotLayout.HEADER_LENGTH) {
             return "it is truncated";
@@ -46,9 +46,9 @@ public final class SnapshotCheck {
     }
 
     /**
-     * Hash of the state that a snapshot holds, as its header tells it.
+     * Returns the state hash stored in a snapshot's header.
      *
-     * @param source with a snapshot that has no fault.
+     * @param source holds a snapshot that has passed {@link #fault}.
      */
     public static long stateHash(final DirectBuffer source, final int offset) {
         return source.getLong(offset + SnapshotLayout.STATE_HASH_OFFSET, ByteOrder.LITTLE_ENDIAN);

@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Format of a snapshot, little endian.
+ * Defines the snapshot format, which is little-endian.
  *
  * <pre>
  *  header, 64 bytes
@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  *  16 the used bytes of the table: header and rows up to the high water mark
  * </pre>
  *
- * Indexes are derived from the rows and are not part of it. The format is that of the level of the rules, which says which tables there are and how long
- * their rows: a program of version 0.1 reads what a newer one writes at level 1.
+ * Indexes are rebuilt from the rows and are not stored. The feature level determines the set of tables and their row
+ * lengths, so version 0.1 can read what a newer version writes at level 1.
  */
 public final class SnapshotLayout {
     static final long MAGIC = 0x50414E53574F5453L;
 
-    /** Formats of levels begin above this one: those up to it are older than any released version. */
+    /** The last format number that predates all releases. A snapshot's format is this number plus its feature level. */
     private static final int UNRELEASED_FORMAT = 5;
 
     static final int MAGIC_OFFSET = 0;
@@ -50,12 +50,12 @@ public final class SnapshotLayout {
         return UNRELEASED_FORMAT + level;
     }
 
-    /** The level of the rules at which a snapshot was taken. */
+    /** Returns the feature level at which the snapshot was taken. */
     static int level(final DirectBuffer buffer, final int offset) {
         return buffer.getInt(offset + VERSION_OFFSET, ByteOrder.LITTLE_ENDIAN) - UNRELEASED_FORMAT;
     }
 
-    /** Why a snapshot of that level cannot be read; null where it can. */
+    /** Returns why a snapshot of this feature level cannot be read, or null if it can. */
     static @Nullable String levelFault(final int level) {
         if (level < RulesLevel.V0_1) {
             return "its format is " + format(level) + ", older than that of any released version";
@@ -66,7 +66,7 @@ public final class SnapshotLayout {
                         + RulesLevel.NEWEST + "; start a newer version of Stowage";
     }
 
-    /** Hash of a header, without what it says of itself. */
+    /** Returns the hash of the header bytes that precede the header's own hash field. */
     static long headerHash(final DirectBuffer buffer, final int offset) {
         final byte[] hashed = new byte[HEADER_HASH_OFFSET];
         buffer.getBytes(offset, hashed);

@@ -7,7 +7,10 @@ import io.stowage.engine.table.TooManyRowsException;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
-/** Puts a snapshot in place of all that the tables hold; see {@link SnapshotLayout}. Nothing of a damaged one is kept. */
+/**
+ * Replaces the contents of the tables with a snapshot; see {@link SnapshotLayout}. A damaged snapshot causes an
+ * exception, after which the tables must be discarded.
+ */
 public final class SnapshotLoader {
     private final DirectBuffer source;
     private final int offset;
@@ -19,7 +22,10 @@ public final class SnapshotLoader {
         this.length = length;
     }
 
-    /** What was saved with more room than there is now goes through tables that have it, and has to fit without its gaps. */
+    /**
+     * Loads the snapshot. If it has more rows than the current limits allow, it is loaded into larger temporary tables
+     * first, and must fit once its unused rows are dropped.
+     */
     public void load(final Tables tables) {
         try {
             loadAsSaved(tables);

@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Hands out the bytes of a snapshot; see {@link SnapshotLayout}. */
+/** Writes a snapshot of the tables to a sink; see {@link SnapshotLayout}. */
 public final class SnapshotTaker {
     private final UnsafeBuffer header = new UnsafeBuffer(new byte[SnapshotLayout.HEADER_LENGTH]);
 

@@ -9,9 +9,9 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Reservations for new segments: locations and space granted together.
+ * Handles {@code ReserveForAllocation}, which chooses chunks for new segments and reserves their space in one step.
  *
- * <p>Each item stands alone: it is granted whole, or as far as it goes if it asks for a partial result, or not at all.
+ * <p>Items are independent. Each is granted in full or refused, unless it allows a partial result.
  */
 public final class AllocationCommands {
     private final ReservationSteps steps;

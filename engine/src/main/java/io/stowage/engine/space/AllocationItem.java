@@ -28,8 +28,8 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * One item of a reservation at work: decoded, placed extent by extent, encoded. One object for all items. {@link Grant} says when the tables have what
- * was placed.
+ * Processes one item of an allocation request: decodes it, places its extents, and encodes the result. One instance is
+ * reused. {@link Grant} determines when the placements are written to the tables.
  */
 public final class AllocationItem extends ReservationItem {
     private static final int DEFAULT_POOL_ROW = 0;
@@ -56,7 +56,7 @@ public final class AllocationItem extends ReservationItem {
     private boolean leavesHeadroom;
     private boolean isReclassified;
 
-    /** Whether {@code ELEVATE_LOAD_PPM} limits it. */
+    /** Whether the item is subject to {@code ELEVATE_LOAD_PPM}. */
     private boolean isElevated;
 
     private int localNode;
@@ -91,7 +91,7 @@ public final class AllocationItem extends ReservationItem {
     /**
      * Starts a command.
      *
-     * @param reporter row of the extent manager, if it asks by itself; else {@link RowTable#NONE}.
+     * @param reporter the extent manager's row if it sent the command itself, or else {@link RowTable#NONE}.
      */
     void begin(final int reporter, final long timestampMs) {
         refusal.begin(reporter, timestampMs);
@@ -169,7 +169,10 @@ public final class AllocationItem extends ReservationItem {
         }
     }
 
-    /** A temporary replica stands in for one that may be named as well, so that it may come on top of a whole extent. */
+    /**
+     * Decodes and validates the existing segments. A temporary replica may exceed the maximum width, because the
+     * replica that it replaces may be listed too.
+     */
     private void decodeExisting(
             final ReserveForAllocationDecoder.ItemsDecoder.ExistingDecoder each, final boolean protects) {
         final int count = each.count();
@@ -196,7 +199,7 @@ public final class AllocationItem extends ReservationItem {
         }
     }
 
-    /** Places extent by extent; an item that is not partial is taken back where it does not go through. */
+    /** Places the item's extents one by one. If one fails, all are rolled back unless a partial result is allowed. */
     void grant() {
         if (!isGranted()) {
             return;
@@ -232,12 +235,12 @@ public final class AllocationItem extends ReservationItem {
         }
         refusal.forget();
         if (!isFormer && leavesHeadroom) {
-            // Not of temporary replicas, which go again.
+            // Temporary replicas are short-lived, so their width is not recorded.
             grant.note(widths, request.width());
         }
     }
 
-    /** All segments on their existing chunks, or none. */
+    /** Reserves every segment in the new space class on its existing chunk, or none. */
     private void reclassify() {
         candidates.prepare();
         for (int i = 0; i < segmentsPerExtent; i++) {
@@ -253,12 +256,15 @@ public final class AllocationItem extends ReservationItem {
             refuse(ResultCode.BUSY, Reason.LIMIT_REACHED);
             return;
         }
-        // What was chosen ahead did not know of these.
+        // The precomputed placement does not account for these reservations.
         speculation.forget();
         grant.add(segmentsPerExtent);
     }
 
-    /** The header of a reply keeps the reason that released versions gave, unless waiting helps and the level is new enough. */
+    /**
+     * Determines the item's detailed refusal reason. For compatibility, the reply header carries it only if waiting
+     * helps and the feature level is at least 3.
+     */
     private void findReason(final int wantedExtents) {
         if (result() != ResultCode.BUSY && reason() != Reason.ELEVATE_LOAD_EXCEEDED) {
             outlook = refusal.of(request, wantedExtents);
@@ -323,7 +329,7 @@ public final class AllocationItem extends ReservationItem {
         placement.beginExtent();
     }
 
-    /** The next command may well ask for the same as the last item. */
+    /** Predicts that the next command will repeat the last item, if that was granted. */
     void expectAnother() {
         if (isGranted()) {
             speculation.expect(request);

@@ -10,7 +10,7 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 
-/** The limits of elevating and reclassifying, from feature level 4 on. */
+/** Checks the space limits for elevating and reclassifying extents, from feature level 4 on. */
 final class ConversionLimits {
     private final ConfigTable config;
     private final PoolTable pools;
@@ -26,7 +26,10 @@ final class ConversionLimits {
         this.index = index;
     }
 
-    /** What a pool's PERFORMANCE tier takes below {@code ELEVATE_LOAD_PPM}, bytes. Unlimited if the pool lacks the tier: placement gives that reason. */
+    /**
+     * Returns the bytes that the pool's PERFORMANCE tier can take within {@code ELEVATE_LOAD_PPM}. It is unlimited if
+     * the pool lacks the tier, so that placement reports that reason instead.
+     */
     long elevateBytes(final int pool) {
         index.prepare();
         final long capacity = index.fill().capacity(pool, SpaceClass.PERFORMANCE);
@@ -37,8 +40,8 @@ final class ConversionLimits {
     }
 
     /**
-     * Why a segment that is on a chunk cannot be reserved there in another class, or {@link Reason#NONE}. It counts twice until the old class is released,
-     * so it may use the space that new data leaves free.
+     * Returns why a segment cannot be reserved in another class on its current chunk, or {@link Reason#NONE}. It counts
+     * twice until the old class is released, so it may use the space that new data must leave free.
      */
     Reason againstReclassifying(final int chunk, final int pool, final int spaceClass, final long bytes) {
         if (chunks.pool(chunk) != pool || !index.isEligible(chunk)) {

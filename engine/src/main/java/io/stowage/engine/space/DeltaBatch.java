@@ -4,9 +4,11 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.state.SpaceClass;
 
-/** The changes of one delta command, gathered before any of them is applied. One object for all commands. */
+/**
+ * Collects the changes of one delta command, so that all are validated before any is applied. One instance is reused.
+ */
 final class DeltaBatch {
-    /** A provision change is two changes a row. */
+    /** Twice the maximum number of rows, because each row of a provision change yields two changes. */
     private static final int CAPACITY = 2 * Protocol.MAX_GROUP_ENTRIES;
 
     private final int[] chunk = new int[CAPACITY];
@@ -51,7 +53,7 @@ final class DeltaBatch {
         size++;
     }
 
-    /** Notes the first fault. */
+    /** Records a validation error, unless there already is one. */
     void fault(final Reason reason, final long expectedFigure, final long foundFigure) {
         if (fault == Reason.NONE) {
             fault = reason;
@@ -60,7 +62,7 @@ final class DeltaBatch {
         }
     }
 
-    /** Growth comes by reservation: on no chunk, tier and priority may the bytes grow in sum. */
+    /** Records an error if the net bytes grow for any chunk, tier and priority. Only reservations may add space. */
     void checkGrowth() {
         for (int i = 0; i < size; i++) {
             growth[group(i)] += bytes[i] + rxBytes[i];

@@ -19,9 +19,9 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Changes between two reports. All changes of a command are gathered first, checked together, and then applied, all or
- * none: no row may go below zero, and on no chunk, tier and priority may the bytes of a command grow in sum, for growth
- * comes by reservation. A misfit is {@code LEDGER_MISMATCH}, and a full report is asked for.
+ * Handles deltas, which correct the last space report. A command's changes are applied atomically. No row may become
+ * negative, and the net bytes may not grow for any chunk, tier and priority, because only reservations add space. A
+ * violation is refused with {@code LEDGER_MISMATCH}, and a full report is requested.
  */
 public final class DeltaCommands {
     private final ExtentManagers senders;
@@ -51,7 +51,7 @@ public final class DeltaCommands {
         this.batch = new DeltaBatch(chunks.capacity());
     }
 
-    /** Signed changes of rows. */
+    /** Applies signed changes to reported rows. */
     public void spaceDelta(final CommandContext command) {
         delta.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = sender(command, delta.version());
@@ -73,7 +73,7 @@ public final class DeltaCommands {
         finish(command, em);
     }
 
-    /** THICK segments became THIN. */
+    /** Transfers reported segments from THICK to THIN. */
     public void updateProvision(final CommandContext command) {
         provision.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = sender(command, provision.version());
@@ -95,7 +95,7 @@ public final class DeltaCommands {
         finish(command, em);
     }
 
-    /** Segments of removed extents are gone. */
+    /** Subtracts the segments of deleted extents from the reported rows. */
     public void removeExtents(final CommandContext command) {
         removal.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = sender(command, removal.version());

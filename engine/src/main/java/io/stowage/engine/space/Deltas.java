@@ -9,7 +9,7 @@ import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** How a batch of changes between two reports is checked and takes effect. */
+/** Validates a {@link DeltaBatch} against the reported space rows, and applies it. */
 public final class Deltas {
     private final ExtentManagerTable ems;
     private final ChunkTable chunks;
@@ -24,8 +24,8 @@ public final class Deltas {
     }
 
     /**
-     * Whether every change of a batch, one after the other, leaves its row whole; notes the fault otherwise. The changes
-     * are tried on the rows and taken back, for a batch may name a row more than once.
+     * Checks that each change, in order, leaves its row valid, and otherwise records an error in the batch. The changes
+     * are applied and then undone, because a batch may name a row more than once.
      */
     void check(final int em, final DeltaBatch batch) {
         int tried = 0;
@@ -76,7 +76,7 @@ public final class Deltas {
         }
     }
 
-    /** Applies a batch that was checked. */
+    /** Applies a batch that has passed {@link #check}. */
     void apply(final int em, final DeltaBatch batch) {
         for (int i = 0; i < batch.size(); i++) {
             final int chunk = batch.chunk(i);

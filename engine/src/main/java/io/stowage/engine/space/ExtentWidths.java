@@ -15,14 +15,14 @@ import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
 
 /**
- * Knows how many segments the extents of each pool have: by what was granted, until a report covers it, and then by what extent managers say in their reports. One that does
- * not say it has what it was ever granted there, until it holds nothing there any more.
+ * Tracks the extent widths in use in each pool and tier: from grants until a report covers them, and then from the
+ * reports. If an extent manager does not report widths, all widths ever granted to it count until it has no data there.
  */
 public final class ExtentWidths {
-    /** What a report has that does not tell widths. */
+    /** The width mask of a report that does not list widths. */
     static final long NOT_TOLD = 0;
 
-    /** Every width that an extent can have. */
+    /** The mask of all valid widths, with bit w set for width w. */
     static final long ALL = (2L << Limits.MAX_SEGMENTS_PER_EXTENT) - 2;
 
     private final ClusterTable cluster;
@@ -39,7 +39,10 @@ public final class ExtentWidths {
         isHeld = new boolean[pools.capacity() * SpaceClass.TIERS];
     }
 
-    /** Extents were granted. Without a row left for them they do not count, which refuses nothing that would be granted else but for the last space. */
+    /**
+     * Records the width of granted extents. If the table is full the width is ignored, which can affect only requests
+     * for the pool's last free space.
+     */
     void granted(final int em, final int slot, final int pool, final int tier, final int width) {
         final int found = widths.find(em, pool, tier);
         final int row = found == RowTable.NONE ? widths.create(em, pool, tier) : found;
@@ -60,12 +63,15 @@ public final class ExtentWidths {
         }
     }
 
-    /** A report that takes effect has segments in a tier of a pool. */
+    /** Records that the report being applied has segments in a pool's tier. */
     void held(final int pool, final int tier) {
         isHeld[pool * SpaceClass.TIERS + tier] = true;
     }
 
-    /** A report took effect; all that it {@link #held} was told. */
+    /**
+     * Updates the widths after a report has been applied. {@link #held} must have been called for each of its pools and
+     * tiers.
+     */
     void reported(final int em, final long version, final long told) {
         final long ungranted = cluster.level() >= RulesLevel.V0_4 ? told & ~knownAnywhere(em) : 0;
         for (int pool = 0; pool < pools.highWater() && cluster.level() >= RulesLevel.V0_3; pool++) {
@@ -106,10 +112,9 @@ public final class ExtentWidths {
         final long newest = widths.version(row) >= version ? widths.newest(row) : 0;
         final long before = widths.version(row) > version ? widths.before(row) : 0;
         final long known = known(row);
-        // What it has elsewhere it need not have here: of what it tells, only that counts which it was granted here, if
-        // we know of any.
+        // A report's widths cover all pools. Count only those known in this pool and tier, or all if none is.
         final long here = told == NOT_TOLD ? known : (known & told) == 0 ? told : known & told;
-        // A width that was granted nowhere may be that of an extent which was cut down here.
+        // A width that was never granted may belong to an extent here that has been narrowed.
         final long cutDown = ungranted & (Long.highestOneBit(known | 1) - 1);
         final long reported = holds ? here | cutDown : 0;
         if ((reported | newest | before) == 0) {
@@ -119,16 +124,17 @@ public final class ExtentWidths {
         }
     }
 
-    /** An extent manager is removed, with all that it has. */
+    /** Deletes the widths of a removed extent manager. */
     void forget(final int em) {
         reported(em, Long.MAX_VALUE, NOT_TOLD);
     }
 
     /**
-     * The rules of level 3 begin. Those before knew the widest extent of a pool, and not whose it was: whoever has anything there may have any narrower one too, down to a single segment.
+     * Initializes the widths when the feature level rises to 3. Earlier levels stored only each pool's largest width,
+     * so every extent manager with data there is assumed to have all widths up to that.
      */
     public void begin(final ChunkTable chunks, final SpaceRowTable rows, final ReservationTable reservations) {
-        // Reports that the rules of before put in force have left their marks.
+        // Clear the flags left by reports at earlier feature levels.
         Arrays.fill(isHeld, false);
         for (int em = 0; em < ems.highWater(); em++) {
             for (int row = ems.isUsed(em) ? ems.firstSpaceRow(em) : RowTable.NONE;

@@ -15,7 +15,10 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** Reservations given back under the version that made them: all segments of the command, or none. */
+/**
+ * Handles the release of unused reservations, under the space version that made them. A command releases all of its
+ * segments or none.
+ */
 public final class FreeCommands {
     private final ExtentManagers senders;
     private final ExtentManagerTable ems;
@@ -26,13 +29,13 @@ public final class FreeCommands {
     private final FreeForAllocationDecoder allocation = new FreeForAllocationDecoder();
     private final FreeForRepositionDecoder reposition = new FreeForRepositionDecoder();
 
-    /** Ids of the chunks of the command at hand, in its order; then their rows, and those of their reservations. */
+    /** The current command's chunk IDs in order, with their chunk rows and reservation rows. */
     private final int[] given = new int[Protocol.MAX_GROUP_ENTRIES];
 
     private final int[] givenChunks = new int[Protocol.MAX_GROUP_ENTRIES];
     private final int[] givenRows = new int[Protocol.MAX_GROUP_ENTRIES];
 
-    /** How many segments of each chunk the command at hand has named so far; all zeros between commands. */
+    /** The segments per chunk row seen so far in the current command. All zero between commands. */
     private final int[] namedSoFar;
 
     private int givenCount;
@@ -52,7 +55,7 @@ public final class FreeCommands {
         namedSoFar = new int[chunks.capacity()];
     }
 
-    /** Gives segments of an allocation back. */
+    /** Releases reservations for new segments. */
     public void freeForAllocation(final CommandContext command) {
         allocation.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long version = allocation.version();
@@ -67,7 +70,7 @@ public final class FreeCommands {
         free(command, version, bytes, tier, provision, priority, false);
     }
 
-    /** Gives destinations of repositions back. */
+    /** Releases reservations for the destinations of repositions. */
     public void freeForReposition(final CommandContext command) {
         reposition.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long version = reposition.version();
@@ -113,7 +116,7 @@ public final class FreeCommands {
         if (!isReserved(command, bytes, rx)) {
             return;
         }
-        // Decided; the sender need not wait until it stands in every table.
+        // Reply first: the outcome is certain, so the sender need not wait for the table updates.
         replies.send(command, ResultCode.OK);
         for (int i = 0; i < givenCount; i++) {
             if (rx) {
@@ -130,7 +133,7 @@ public final class FreeCommands {
         senders.seen(command, em);
     }
 
-    /** All of a kind before the next, so that they wait for memory together. */
+    /** Looks up all chunk rows and then all reservation rows, so that their cache misses overlap. */
     private void findRows(final int em, final int slot, final int spaceClass) {
         for (int i = 0; i < givenCount; i++) {
             givenChunks[i] = chunks.findById(given[i]);
@@ -142,7 +145,7 @@ public final class FreeCommands {
         }
     }
 
-    /** Whether every segment that is given back was reserved; refuses the command otherwise. */
+    /** Returns whether every segment to be released is reserved. Otherwise it also sends a refusal. */
     private boolean isReserved(final CommandContext command, final long bytes, final boolean rx) {
         boolean reserved = true;
         int named = 0;

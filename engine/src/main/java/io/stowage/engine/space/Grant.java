@@ -10,32 +10,32 @@ import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.engine.state.SpaceClass;
 
 /**
- * What an item of a reservation was granted, on its way into the tables. One object for all items of all commands.
+ * Buffers the segments granted to one reservation item until they are written to the tables. One instance is reused.
  *
- * <p>Segments pass three states, in the order in which they were chosen:
+ * <p>Segments pass through three states, in the order in which they were chosen:
  *
  * <pre>
- *  granted    the reply names them; no table has changed
- *  counted    the index of candidates has them, so that the next extent is chosen beside them
- *  written    every table has them
+ *  granted    listed in the reply; no table has changed
+ *  counted    added to the candidate index, so that the next choice accounts for them
+ *  written    stored in all tables
  *
  *  segments   0 ....... written ....... counted ....... granted
  * </pre>
  *
- * A sender waits for the first state alone, and many segments are written at once, so that they wait for memory together. So the tables may lag
- * behind, but only within an item and its reply. This class alone decides when they catch up:
+ * The client waits only for the first state, and writing in batches lets cache misses overlap. The tables may therefore
+ * lag, but only within an item and its reply. This class alone decides when they catch up:
  *
  * <pre>
- *  before                          what was granted is
- *  the next extent                 counted; written too where a chunk nears a limit, or the rooms of all are followed
- *  a choice that reads the tables  written ({@link Placement#goesByCandidates} says which does not)
- *  a refusal for want of rows      written: it may have needed fewer than one a segment
- *  a look at the headroom          written, unless the index knows that there is enough
+ *  before                          granted segments are
+ *  the next extent                 counted; also written if a chunk nears a limit or the free-space index is open
+ *  a choice that reads the tables  written (see {@link Placement#goesByCandidates})
+ *  a refusal for lack of rows      written, since they may need less than one row each
+ *  a headroom check                written, unless the index shows that there is enough
  *  the funnel of a refusal         written
- *  the next item, or command       written
+ *  the next item or command        written
  * </pre>
  *
- * The destination of a reposition is written at once.
+ * The destination of a reposition is written immediately.
  */
 public final class Grant {
     private final Reservations reservations;
@@ -52,41 +52,44 @@ public final class Grant {
         this.candidates = candidates;
     }
 
-    /** Starts a command: its items are granted under a version of an extent manager. */
+    /** Starts a command whose items are reserved under an extent manager's version slot. */
     void open(final int emRow, final int versionSlot) {
         em = emRow;
         slot = versionSlot;
     }
 
-    /** Ends the command: all is written, and a version under which nothing is reserved is closed. */
+    /** Ends the command: writes pending grants, and closes the space version if it has no reservations. */
     void close() {
         write();
         reservations.closeVersionIfEmpty(em, slot);
     }
 
-    /** Starts an item. What the one before was granted is written, for this one goes by the tables. */
+    /** Starts an item. It first writes the previous item's grants, because the new item reads the tables. */
     void begin(final int pool, final int spaceClass, final long bytes) {
         write();
         segments.reset(pool, spaceClass, bytes);
         granted = counted = written = 0;
     }
 
-    /** Where choices are put: those behind the {@link #size} are not granted yet. */
+    /** Returns the list that placement writes its choices to. Entries from {@link #size} on are not granted yet. */
     PlacedSegments segments() {
         return segments;
     }
 
-    /** Segments that were granted. */
+    /** Returns the number of granted segments. */
     int size() {
         return granted;
     }
 
-    /** Grants the next segments, which are of one extent and were chosen. */
+    /** Grants the next {@code count} chosen segments, which must belong to one extent. */
     void add(final int count) {
         granted += count;
     }
 
-    /** Whether the tables have rows for more segments. Those that are not written may need one each, or none. */
+    /**
+     * Returns whether the reservation table has rows for {@code more} segments. If in doubt it first writes the pending
+     * ones, which may need a row each or none.
+     */
     boolean hasRowsFor(final int more) {
         if (!reservations.hasRoomFor(granted - written + more)) {
             write();
@@ -94,20 +97,23 @@ public final class Grant {
         return reservations.hasRoomFor(more);
     }
 
-    /** Starts an extent of so many segments: false where the tables have no rows for them. */
+    /** Starts an extent of {@code count} segments. Returns false if the reservation table lacks rows for them. */
     boolean beginExtent(final int count) {
         count();
         return hasRowsFor(count);
     }
 
-    /** The placement has begun an extent, and is about to choose. */
+    /** Writes pending grants if the placement's next choice will read the tables. */
     void beforeChoice(final Placement placement) {
         if (!placement.goesByCandidates()) {
             write();
         }
     }
 
-    /** What new data may take beside what was granted, bytes: exact where that is less than is wanted, else at least as much. */
+    /**
+     * Returns the bytes that new data can still use after the grants so far. It is exact if below {@code wantedBytes},
+     * and otherwise a lower bound.
+     */
     long headroom(final NewDataLimit limit, final int width, final long wantedBytes) {
         final int tier = SpaceClass.tier(segments.spaceClass());
         final long known = limit.known(segments.pool(), tier, width);
@@ -118,13 +124,13 @@ public final class Grant {
         return limit.left(segments.pool(), tier, width);
     }
 
-    /** Counts which chunks are left beside what was granted, for a refusal. */
+    /** Writes pending grants, then computes the funnel for a refusal. */
     void countFunnel(final FunnelCount funnel, final PlacementRequest request) {
         write();
         funnel.count(request);
     }
 
-    /** Has the next choice know of the extent that was granted last, which has no chunk twice. */
+    /** Adds the last granted extent, whose chunks are distinct, to the candidate index for the next choice. */
     private void count() {
         if (counted < granted) {
             final int from = counted;
@@ -136,7 +142,7 @@ public final class Grant {
         }
     }
 
-    /** Brings every table up to date. */
+    /** Writes all pending grants to the index and the tables. */
     void write() {
         count();
         writeRows();
@@ -149,18 +155,21 @@ public final class Grant {
         }
     }
 
-    /** Grants the first segment as the destination of a reposition, and writes it at once: no choice follows that could wait for it. */
+    /**
+     * Grants the first segment as a reposition's destination. It is written immediately, because the item makes no
+     * further choice.
+     */
     void addRx() {
         reservations.addRx(em, slot, segments.chunk(0), segments.spaceClass(), segments.bytes());
         granted = counted = written = 1;
     }
 
-    /** Tells how many segments the extents have that were granted. */
+    /** Records the width of the granted extents. */
     void note(final ExtentWidths widths, final int width) {
         widths.granted(em, slot, segments.pool(), SpaceClass.tier(segments.spaceClass()), width);
     }
 
-    /** Takes all back, so that the tables are as they were before the item. */
+    /** Rolls back all of the item's grants, which restores the tables. */
     void takeBack() {
         write();
         while (granted > 0) {

@@ -4,20 +4,21 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.Setting;
 
-/** How large a segment is by name: a replica like its extent, a shard of EC(k,m) extent / k, rounded up to the thin block. */
+/**
+ * Computes a segment's default nominal size: the extent size for a replica or, for a shard of EC(k,m), the extent size
+ * divided by k and rounded up to a thin block.
+ */
 public final class NominalSize {
     private final ConfigTable config;
 
-    /** Ties it to the configuration. */
     public NominalSize(final ConfigTable config) {
         this.config = config;
     }
 
     /**
-     * Size of a segment.
+     * Returns the segment size in bytes.
      *
-     * @param dataShards k of EC(k,m); 0: a replica.
-     * @return bytes.
+     * @param dataShards the k of EC(k,m), or 0 for a replica.
      */
     long of(final int dataShards) {
         final long extentBytes = config.value(Setting.EXTENT_BYTES);
@@ -29,7 +30,7 @@ public final class NominalSize {
         return (shard + block - 1) / block * block;
     }
 
-    /** Either replicas or k + m, and not more than an extent may have. */
+    /** Returns whether the values describe either replication or EC(k,m), within the maximum width. */
     static boolean isResiliency(final int replicas, final int data, final int parity) {
         final boolean replicated = replicas >= 1 && data == 0 && parity == 0;
         final boolean coded = replicas == 0 && data >= 1 && parity >= 1;

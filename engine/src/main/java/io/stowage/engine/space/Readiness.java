@@ -14,8 +14,8 @@ import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Whether space may be promised. A state that was started afresh knows nothing of what lies on the chunks: until each
- * extent manager that the cluster had has reported or was removed, a promise could be one too many.
+ * Decides whether reservations may be granted. After {@code StartAfresh} the engine does not know what the chunks hold.
+ * It could overcommit, so it refuses reservations until every extent manager has reported or been removed.
  */
 public final class Readiness {
     private final ClusterTable cluster;
@@ -33,7 +33,10 @@ public final class Readiness {
         this.replies = replies;
     }
 
-    /** The host starts the state of a cluster afresh and names its extent managers. */
+    /**
+     * Handles {@code StartAfresh}, which restarts a cluster from an empty state and lists the extent managers that must
+     * report first.
+     */
     public void startAfresh(final CommandContext command) {
         startAfresh.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int there = chunks.count() + ems.count();
@@ -60,14 +63,16 @@ public final class Readiness {
         cluster.restoredAtMs(command.timestampMs());
         restoreWait.onRestore();
         for (int em = 0; em < ems.highWater(); em++) {
-            // One that has only reserved, as that of 'stowage alloc', may never report.
+            // Skip those that have only reserved, like that of 'stowage alloc', because they may never report.
             if (ems.isUsed(em) && ems.lastVersion(em) != 0) {
                 ems.outdated(em, true);
             }
         }
     }
 
-    /** An extent manager connected for the first time: where others still owe a report, it may hold space too. */
+    /**
+     * Requires a report from a new extent manager while other reports are outstanding, because it may hold space too.
+     */
     public void onNew(final int em) {
         if (cluster.reportsOwed() > 0) {
             owes(em);
@@ -91,7 +96,7 @@ public final class Readiness {
         cluster.addReportsOwed(1);
     }
 
-    /** An extent manager has reported, or goes. */
+    /** Stops waiting for an extent manager that has reported or is being removed. */
     public void settled(final int em) {
         ems.outdated(em, false);
         if (ems.owesReport(em)) {
@@ -100,7 +105,7 @@ public final class Readiness {
         }
     }
 
-    /** Whether a request for space may be looked at: false after a refusal was sent. */
+    /** Returns whether no report is outstanding. Otherwise it also refuses the command with {@code NOT_READY}. */
     public boolean accepts(final CommandContext command) {
         restoreWait.onContact(command.timestampMs());
         final int owed = Math.max(cluster.reportsOwed(), restoreWait.awaited(command.timestampMs()));
@@ -110,7 +115,7 @@ public final class Readiness {
         return owed == 0;
     }
 
-    /** Recounts who owes a report. */
+    /** Checks the count of outstanding reports. */
     public void verify() {
         int owed = 0;
         for (int em = 0; em < ems.highWater(); em++) {

@@ -10,10 +10,12 @@ import net.openhft.hashing.LongHashFunction;
 import org.agrona.DirectBuffer;
 
 /**
- * Knows a delta or give-back that comes again, after a lost reply, a restart or a change of the leader: it would take away what is there of
- * others. A sender numbers its commands, so that two that mean the same are not the same bytes, and one that is repeated is.
+ * Detects a delta or release that is resent after a lost reply, restart or failover. Applying it twice would subtract
+ * the space of other segments. Commands are compared by a hash of their bytes: correlation IDs make distinct commands
+ * differ, while a retry is identical.
  *
- * <p>Operators who act for an extent manager begin to number anew with each session; theirs are not compared.
+ * <p>Commands that operators send on behalf of an extent manager are not checked, because their correlation IDs restart
+ * with each session.
  */
 public final class Repeats {
     private static final long NO_MARK = 0;
@@ -26,7 +28,7 @@ public final class Repeats {
         taken = tables.takenChanges;
     }
 
-    /** What the command is known by; 0: it cannot be told from the next one. */
+    /** Returns the command's fingerprint, or 0 if it is not subject to deduplication. */
     long mark(final CommandContext command) {
         if (cluster.level() < RulesLevel.V0_2
                 || command.header().role() != Role.EXTENT_MANAGER
@@ -40,12 +42,12 @@ public final class Repeats {
                 : LongHashFunction.xx3().hashBytes(array, frame.wrapAdjustment(), command.length());
     }
 
-    /** Whether the command has taken effect already. */
+    /** Returns whether a command with this fingerprint has already been applied. */
     boolean isRepeat(final int em, final long mark) {
         return mark != NO_MARK && taken.has(em, mark);
     }
 
-    /** The command takes effect. */
+    /** Records the fingerprint of an applied command. */
     void took(final int em, final long mark) {
         if (mark != NO_MARK) {
             taken.add(em, mark);

@@ -25,11 +25,11 @@ import io.stowage.engine.state.Troubles.Trouble;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Full space reports in fragments: begin, rows, end. Nothing of a report is a fact before its end; a fault in any row is
- * remembered and refuses the whole at the end, as does a wrong count or checksum.
+ * Handles full space reports, which arrive as a begin message, rows and an end message. Nothing is applied before the
+ * end. An invalid row, or a wrong row count or checksum, refuses the whole report.
  */
 public final class ReportCommands {
-    /** Most segments that one row may count. */
+    /** The maximum segment count in one report row. */
     static final int MAX_SEGMENTS_PER_ROW = 1 << 28;
 
     private final ClusterTable cluster;
@@ -67,7 +67,7 @@ public final class ReportCommands {
         this.replies = replies;
     }
 
-    /** Starts a report; one that was open is discarded. */
+    /** Starts a report, and discards the sender's unfinished one. */
     public void begin(final CommandContext command) {
         begin.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = senders.identify(command);
@@ -89,7 +89,7 @@ public final class ReportCommands {
         reply(command, ResultCode.OK, Reason.NONE, 0, 0, version, 0);
     }
 
-    /** Takes rows of the open report. */
+    /** Validates and stages rows of the open report. */
     public void rows(final CommandContext command) {
         rows.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = senders.identify(command);
@@ -119,7 +119,8 @@ public final class ReportCommands {
         final long rxSegments = row.rxSegments();
         final int spaceClass = SpaceClass.of(row.tierRaw(), row.provisionRaw(), row.priorityRaw());
         final int chunk = chunks.findById(chunkId);
-        // An older member ignores them, so the checksum refuses such a report on all members alike.
+        // Below level 4, ignore the prefetch fields as older members do, so that the checksum fails on all members
+        // alike.
         final boolean hasStock = cluster.level() >= RulesLevel.V0_4
                 && row.prefetchedSegments() != ReportSpaceRowsDecoder.RowsDecoder.prefetchedSegmentsNullValue();
         final long prefetchedSegments = hasStock ? row.prefetchedSegments() : 0;
@@ -152,7 +153,10 @@ public final class ReportCommands {
                         + ReportChecksum.ofPrefetched(chunkId, spaceClass, prefetchedSegments, prefetchedBytes));
     }
 
-    /** They are counted apart from the ledger, and may be ahead of it. */
+    /**
+     * Returns the row's local bytes, capped at its total. Clients count them separately from the ledger, so they may be
+     * ahead of it.
+     */
     private long localBytes(final ReportSpaceRowsDecoder.RowsDecoder row) {
         return cluster.level() < RulesLevel.V0_4 ? 0 : Math.clamp(row.localBytes(), 0, row.bytes());
     }
@@ -167,7 +171,7 @@ public final class ReportCommands {
         return !staged.isFull();
     }
 
-    /** Ends the report: it takes effect whole, or changes nothing. */
+    /** Ends the report, and either applies it atomically or discards it. */
     public void end(final CommandContext command) {
         end.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = senders.identify(command);
@@ -208,7 +212,10 @@ public final class ReportCommands {
         reply(command, resultOf(fault), fault, expected, found, version, rowCount);
     }
 
-    /** Reports that do not fit side by side take turns: that is no trouble. */
+    /**
+     * Records a refused report as a fault, except for {@code LIMIT_REACHED}, which is normal when concurrent reports
+     * take turns.
+     */
     private void noteRefusal(
             final CommandContext command, final int em, final Reason fault, final long expected, final long found) {
         if (fault != Reason.LIMIT_REACHED) {

@@ -9,14 +9,15 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Whose report gives way where the rows of all that are arriving do not fit. While there is room, anybody takes as much as it needs. Then the one that began
- * last is refused, and keeps its place in the line for its next try; so the first one always gets done, however many begin at once. A report that was begun
- * longer ago than {@link #TURN_MS} gives way to all others and loses its place: whoever never ends one holds each of the others up once, for that long.
+ * Decides which incoming report to evict when the staging table is full, from feature level 2 on. Until then, reports
+ * use as many rows as they need.
  *
- * <p>In force from level 2 of the rules on.
+ * <p>The report that began last is refused, but keeps its queue position for the retry, so the first one always
+ * completes. A report open for longer than {@link #TURN_MS} is evicted first and loses its position. A client that
+ * never finishes thus delays each other client only once, for that long.
  */
 final class ReportTurns {
-    /** For how long a report may keep others waiting: a hundred thousand rows take about a second. */
+    /** The longest that a report may block others. A hundred thousand rows take about a second. */
     static final long TURN_MS = 10_000;
 
     private final ExtentManagerTable ems;
@@ -29,7 +30,7 @@ final class ReportTurns {
         open = tables.openReports;
     }
 
-    /** A report begins: at the end of the line, unless the one before was refused for want of room. */
+    /** Queues a new report at the end, unless it kept its position from an attempt that was evicted. */
     void begin(final CommandContext command, final int em) {
         open.begunAtMs(em, command.timestampMs());
         if (open.place(em) == 0) {
@@ -38,10 +39,10 @@ final class ReportTurns {
     }
 
     /**
-     * Makes room for one more row.
+     * Ensures that one staging row is free, evicting a report if necessary.
      *
-     * @param em row of the extent manager whose report needs it.
-     * @return false if its own report had to give way.
+     * @param em the row of the extent manager whose report needs it.
+     * @return false if that report itself was evicted.
      */
     boolean makeRoom(final int em, final long nowMs) {
         if (!staged.isFull()) {
@@ -67,7 +68,10 @@ final class ReportTurns {
         return isOver == isOver(other, nowMs) ? open.place(em) > open.place(other) : isOver;
     }
 
-    /** Whether a report is refused anyway, or had its time; so it is too where the clock was set back behind its begin. */
+    /**
+     * Returns whether a report has lost its priority: it has already failed, has exceeded {@link #TURN_MS}, or the
+     * clock was set back to before its start.
+     */
     private boolean isOver(final int em, final long nowMs) {
         final long sinceMs = nowMs - open.begunAtMs(em);
         return open.faultReason(em) != 0 || sinceMs < 0 || sinceMs > TURN_MS;

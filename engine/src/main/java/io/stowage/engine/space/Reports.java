@@ -15,8 +15,8 @@ import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 
 /**
- * How a full report takes effect: its rows replace those in force, the reservations of the versions below it are dropped,
- * and {@link Settlement} says how the bytes flow.
+ * Applies full space reports: the staged rows replace the extent manager's current ones, and reservations of lower
+ * versions are dropped. {@link Settlement} updates the chunks' accounting terms.
  */
 public final class Reports implements Reservations.Dropped {
     private final ExtentManagerTable ems;
@@ -52,16 +52,16 @@ public final class Reports implements Reservations.Dropped {
         thickGone = new ThickGone(chunks.capacity());
     }
 
-    /** Forgets a report that is arriving. */
+    /** Discards the extent manager's unfinished report, if any. */
     public void discard(final int em) {
         staged.discard(reports, em);
         reports.close(em);
     }
 
     /**
-     * A session ended: what it was reporting is discarded.
+     * Discards the unfinished reports of a closed session.
      *
-     * @param sessionId that ended; 0: all.
+     * @param sessionId the session, or 0 for all.
      */
     public void discardOfSession(final long sessionId) {
         for (int em = 0; em < ems.highWater(); em++) {
@@ -71,9 +71,7 @@ public final class Reports implements Reservations.Dropped {
         }
     }
 
-    /**
-     * A chunk goes: a report that is arriving may name it, so that all that are open will be refused and come again.
-     */
+    /** Fails all unfinished reports, because they may refer to the removed chunk. Their senders will retry. */
     public void chunkRemoved(final int chunkId) {
         for (int em = 0; em < ems.highWater(); em++) {
             if (reports.version(em) != 0) {
@@ -82,7 +80,7 @@ public final class Reports implements Reservations.Dropped {
         }
     }
 
-    /** Whether every staged row finds or gets a row in force. */
+    /** Returns whether the space row table can hold all rows of the staged report. */
     boolean hasRoomFor(final int em) {
         int created = 0;
         for (int row = reports.firstStaged(em); row != RowTable.NONE; row = staged.next(row)) {
@@ -93,7 +91,10 @@ public final class Reports implements Reservations.Dropped {
         return rows.count() + created <= rows.capacity();
     }
 
-    /** Puts the staged rows in force and drops the reservations below the report's version, all at once. */
+    /**
+     * Atomically replaces the extent manager's rows with the staged ones, and drops its reservations below the report's
+     * version.
+     */
     void takeEffect(final int em, final long toldWidths) {
         final long version = reports.version(em);
         for (int row = reports.firstStaged(em); row != RowTable.NONE; row = staged.next(row)) {
@@ -129,7 +130,10 @@ public final class Reports implements Reservations.Dropped {
         discard(em);
     }
 
-    /** A reservation that the report covers waits at its row for {@link #replace}, or is settled where there is none. */
+    /**
+     * Records a reservation covered by the report in its space row, for {@link #replace}. If there is no such row, it
+     * is settled at once.
+     */
     @Override
     public void onDropped(final int em, final int chunk, final int spaceClass, final long bytes, final long rxBytes) {
         final int row = rows.find(em, chunk, spaceClass);
@@ -195,7 +199,7 @@ public final class Reports implements Reservations.Dropped {
         rows.staged(row, RowTable.NONE);
     }
 
-    /** Forgets all that an extent manager reported, is reporting and has reserved. */
+    /** Deletes an extent manager's reported rows, unfinished report and reservations. */
     public void forget(final int em) {
         discard(em);
         widths.forget(em);
@@ -213,7 +217,7 @@ public final class Reports implements Reservations.Dropped {
         }
     }
 
-    /** Recomputes the sums that are kept beside the rows. */
+    /** Checks the totals per chunk and extent manager against the space rows. */
     public void verify() {
         final long[] segments = new long[Math.max(1, chunks.highWater()) * SpaceClass.TIERS];
         final int[] spaceRows = new int[segments.length / SpaceClass.TIERS];

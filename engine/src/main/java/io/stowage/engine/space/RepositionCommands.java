@@ -19,8 +19,9 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Reservations for repositions: a source to read from, a destination to write to, rx held there, and a slot at either end until the extent manager says that
- * the reposition has ended. Each item stands alone.
+ * Handles the commands that start and end repositions. A reservation chooses the sources and the destination, reserves
+ * space for the incoming copy (rx), and holds slots at both ends until the extent manager reports the end. Items are
+ * independent.
  */
 public final class RepositionCommands {
     private final ClusterTable cluster;
@@ -50,7 +51,7 @@ public final class RepositionCommands {
         this.replies = replies;
     }
 
-    /** Picks source and destination and holds rx. */
+    /** Chooses the sources and destination of each item, and reserves its space and slots. */
     public void reserve(final CommandContext command) {
         reserve.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         if (!steps.accepts(command, reserve.version())) {
@@ -88,7 +89,7 @@ public final class RepositionCommands {
         replies.send(command, reply.encodedLength());
     }
 
-    /** Repositions ended: their slots are free. What their end did to space is told by deltas and reports. */
+    /** Frees the slots of finished repositions. Deltas and reports update their space separately. */
     public void end(final CommandContext command) {
         ends.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int em = senders.identify(command);
@@ -103,7 +104,7 @@ public final class RepositionCommands {
             final long last = each.last();
             if (first == last && ends.version() == 0) {
                 slots.end(command, em, first);
-                lowest = 0; // the row at which the next range would begin may be gone
+                lowest = 0; // The row at which the next range would start may be gone.
             } else {
                 row = slots.endBetween(command, last < lowest ? row : ems.firstReposition(em), first, last, below);
                 lowest = first;

@@ -36,15 +36,19 @@ import io.stowage.engine.table.RowTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One segment to rebuild or move at work: decoded, its destination placed, its sources ranked, encoded. One object for
- * all items.
+ * Processes one item of a reposition request: decodes it, chooses the destination, ranks the sources, and encodes the
+ * result. One instance is reused.
  *
- * <p>Sources are ranked: those that reach the destination first, then sound before isolated or ailing, then by fewest running repositions, then by nearness to the
- * destination; those that do not keep alive are no sources. Where slots are counted, those without a free one come last and are not read.
- * A replica needs one source, a shard k.
+ * <p>Sources with a good path to the destination rank first, then healthy ones before isolated or degraded ones, then
+ * those with the fewest running repositions, then the nearest. Unresponsive chunks are never sources. If the request
+ * takes slots, sources without a free one rank last and are not read. A replica needs one source; rebuilding a shard of
+ * EC(k,m) needs k.
  */
 public final class RepositionItem extends ReservationItem {
-    /** Other destinations that are tried where nothing reaches the first one; if nothing reaches these either, that is taken. */
+    /**
+     * The number of other destinations tried if no source has a good path to the first. If none is better, a poorly
+     * connected one is used anyway.
+     */
     private static final int DETOURS = 4;
 
     private static final int TAKEN = 1 << 26;
@@ -68,30 +72,33 @@ public final class RepositionItem extends ReservationItem {
     private final int[] sources = new int[Limits.MAX_SEGMENTS_PER_EXTENT + 1];
     private final int[] ranks = new int[Limits.MAX_SEGMENTS_PER_EXTENT + 1];
     private int sourceCount;
-    /** Sources without which nothing can be rebuilt. */
+    /** The minimum number of sources needed. */
     private int neededCount;
-    /** Other segments of the extent whose chunks are not LOST, silent ones too. */
+    /** The number of siblings whose chunks are not LOST, including unresponsive ones. */
     private int leftCount;
-    /** The segment itself may still be on its chunk. */
+    /** Whether the segment to be replaced may still exist on its chunk. */
     private boolean mayBeThere;
-    /** Sources that are read, each of which gives a slot; the best ranked ones. */
+    /** The number of top-ranked sources that are read. Each needs a slot. */
     private int readCount;
-    /** A shard that is moved off a living chunk is read there: the others hold other shards. */
+    /**
+     * Whether a shard is moved off a responsive chunk. That chunk is then the only source, because the others hold
+     * different shards.
+     */
     private boolean isShardThere;
 
     private int destination;
     private long number;
     private boolean takesSlots;
-    /** Null for a rebuild, and below level 3 of the rules. */
+    /** The move's purpose; null for a rebuild, and below feature level 3. */
     private @Nullable MovePurpose purpose;
 
-    /** What a move of the purpose {@link MovePurpose#OWN} has to achieve. */
+    /** The goal of a move whose purpose is {@link MovePurpose#OWN}. */
     private MoveGoal goal = MoveGoal.NONE;
 
     /** Row of the node where the volume of a replica is attached, or {@link RowTable#NONE}. */
     private int localNode;
 
-    /** A move of the purpose {@link MovePurpose#BALANCE} that makes room for a drain. */
+    /** Whether this is a {@link MovePurpose#BALANCE} move that frees space for a drain. */
     private boolean freesSpace;
 
     private int replace;
@@ -99,11 +106,6 @@ public final class RepositionItem extends ReservationItem {
     private int spaceClass;
     private long segmentBytes;
 
-    /**
-     * Ties the parts together.
-     *
-     * @param slots that a reposition holds while it runs.
-     */
     public RepositionItem(
             final Tables tables,
             final NominalSize nominalSize,
@@ -129,7 +131,7 @@ public final class RepositionItem extends ReservationItem {
         localChunks = new LocalChunks(tables, candidates);
     }
 
-    /** Starts a command: whether its sender tells when repositions end, and so can hold slots. */
+    /** Sets whether the current command takes slots, which requires that its sender reports when repositions end. */
     void takesSlots(final boolean takes) {
         takesSlots = takes;
     }
@@ -167,7 +169,7 @@ public final class RepositionItem extends ReservationItem {
         localNode = data == 0 ? localChunks.node(item.localNode()) : RowTable.NONE;
         urgency = purpose == null ? slots.urgency(redundancyLeft, volumePriority) : Slots.urgency(purpose);
         freesSpace = purpose == MovePurpose.BALANCE && moves.freesSpace(replace, item.tierRaw() & 1);
-        // A segment must not find less room while its chunk lives than once that has died.
+        // A drain may use the same space that a rebuild of the chunk could.
         final boolean protects = !isMove || freesSpace || (purpose != null && chunks.isRemoving(replace));
         spaceClass = SpaceClass.of(item.tierRaw() & 1, item.provisionRaw() & 1, item.priorityRaw() & 1);
         segmentBytes = wantedBytes == 0 ? nominalSize.of(data) : wantedBytes;
@@ -240,14 +242,14 @@ public final class RepositionItem extends ReservationItem {
                     poolKnown = true;
                 }
             } else {
-                // It has what is to be rebuilt.
+                // The replaced chunk is listed as a source, so it still has the segment.
                 mayBeThere = !isLost(chunk);
                 request.formerPlace(RowTable.NONE);
             }
         }
     }
 
-    /** The chunk that is replaced takes one of the places. */
+    /** Decodes the excluded chunks. The replaced chunk counts towards their maximum number. */
     private void decodeExcluded(final ReserveForRepositionDecoder.ItemsDecoder.ExcludeDecoder each) {
         final int taken = replace == RowTable.NONE ? 0 : 1;
         final int count = each.count();
@@ -264,7 +266,7 @@ public final class RepositionItem extends ReservationItem {
         }
     }
 
-    /** Places the destination, reserves its rx, and takes the slots at both ends; or nothing of all this. */
+    /** Chooses the destination, reserves its space and takes the slots at both ends, all or nothing. */
     void grant(final int em, final long version, final long timestampMs) {
         if (!isGranted()) {
             return;
@@ -305,7 +307,10 @@ public final class RepositionItem extends ReservationItem {
         }
     }
 
-    /** A drain that needs the space goes before locality. */
+    /**
+     * Returns whether balance must leave the segment in place because it is the local replica. Freeing space for a
+     * drain overrides this.
+     */
     private boolean staysLocal() {
         return chunks.node(replace) == localNode
                 && !freesSpace
@@ -313,14 +318,17 @@ public final class RepositionItem extends ReservationItem {
                 && !moveChoice.mayEvict(request, replace);
     }
 
-    /** Silent chunks may be back in a moment: data counts as lost only where they would not be enough. */
+    /**
+     * Refuses the item for lack of sources. The data counts as lost only if there would be too few even after
+     * unresponsive chunks return.
+     */
     private void refuseForSources(final int em, final long timestampMs) {
         if (mayBeThere || leftCount >= neededCount) {
             refuse(ResultCode.NO_SOURCE, Reason.SOURCES_SILENT, neededCount, sourceCount);
             return;
         }
         refuse(ResultCode.NO_SOURCE, Reason.SOURCES_LOST, neededCount, leftCount);
-        // Not every extent manager counts these in its heartbeats.
+        // Not every extent manager reports unrecoverable segments in its heartbeats.
         if (ems.missing(em, Missing.UNRECOVERABLE) == 0) {
             final Trouble trouble = troubles.note(TroubleKind.DATA_LOST, ems.id(em), timestampMs);
             trouble.reason = Reason.SOURCES_LOST;
@@ -447,7 +455,7 @@ public final class RepositionItem extends ReservationItem {
         }
     }
 
-    /** Sources that the reply names. */
+    /** Returns the number of sources listed in the reply. */
     int rankedSources() {
         return destination == RowTable.NONE ? 0 : sourceCount;
     }
@@ -467,7 +475,7 @@ public final class RepositionItem extends ReservationItem {
         return chunks.health(chunk) == Health.LOST.value();
     }
 
-    /** Insertion sort of a handful of sources by rank; equals keep the order of the request. */
+    /** Sorts the few sources by rank with a stable insertion sort. */
     private void rank() {
         for (int i = 0; i < sourceCount; i++) {
             final int chunk = sources[i];

@@ -8,7 +8,9 @@ import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.table.RowTable;
 
-/** What the items of all reservations share: a request to place, what is granted, and how it was decided. */
+/**
+ * The base class for allocation and reposition items. It holds the placement request, the grant and the item's result.
+ */
 abstract class ReservationItem {
     final ChunkTable chunks;
     final Placement placement;
@@ -27,7 +29,7 @@ abstract class ReservationItem {
         this.grant = grant;
     }
 
-    /** Starts an item that nothing speaks against so far. */
+    /** Resets the result to OK for a new item. */
     final void clear() {
         result = ResultCode.OK;
         reason = Reason.NONE;
@@ -36,7 +38,10 @@ abstract class ReservationItem {
         funnel.clear();
     }
 
-    /** Prefers a chunk for the first segment; 0: none. To be called when those that are excluded are known. */
+    /**
+     * Sets the preferred chunk's ID for the first segment, or 0 for none. Call it after the excluded chunks are set,
+     * because preferring one of them is refused.
+     */
     final void prefer(final int id) {
         final int preferred = id == 0 ? RowTable.NONE : chunks.findById(id);
         request.prefer(preferred);
@@ -45,7 +50,10 @@ abstract class ReservationItem {
         }
     }
 
-    /** No chunk is left for the next segment. */
+    /**
+     * Refuses the item with {@code NO_DOMAIN} or {@code NO_SPACE} because no chunk can take the next segment, and
+     * computes the funnel.
+     */
     final void refuseForChunks() {
         grant.countFunnel(funnel, request);
         refuse(funnel.lacksDomain() ? ResultCode.NO_DOMAIN : ResultCode.NO_SPACE, Reason.NONE);
@@ -55,7 +63,7 @@ abstract class ReservationItem {
         refuse(code, why, 0, 0);
     }
 
-    /** What is malformed counts before what the state does not allow, and what is found first before what follows. */
+    /** Records a refusal. The first one is kept, except that {@code MALFORMED} overrides any other result. */
     final void refuse(final ResultCode code, final Reason why, final long expectedFigure, final long foundFigure) {
         final boolean isFirst = result == ResultCode.OK;
         if (isFirst || (code == ResultCode.MALFORMED && result != ResultCode.MALFORMED)) {
@@ -66,12 +74,12 @@ abstract class ReservationItem {
         }
     }
 
-    /** Only the first extents were granted. */
+    /** Marks the item as partly granted. */
     final void cutShort() {
         result = ResultCode.PARTIAL;
     }
 
-    /** The item is decided: tells whoever traces the placement. */
+    /** Reports the item's result to the placement trace. */
     final void decided() {
         placement.endItem(result, tracedReason(), expected, found);
     }
@@ -84,7 +92,7 @@ abstract class ReservationItem {
         return result == ResultCode.OK;
     }
 
-    /** The last item of a command is decided. */
+    /** Ends placement after the command's last item. */
     final void end() {
         placement.end();
     }
@@ -97,7 +105,7 @@ abstract class ReservationItem {
         return reason;
     }
 
-    /** Another reason for the same result. */
+    /** Replaces the reason and keeps the result code. */
     final void reason(final Reason why) {
         reason = why;
     }

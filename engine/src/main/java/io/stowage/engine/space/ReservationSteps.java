@@ -11,8 +11,9 @@ import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.table.RowTable;
 
 /**
- * What all reservations share: who may ask, under which version, and how the whole ended. Each item stands alone; the command ends as the
- * first that was not granted whole, or PARTIAL where others were granted.
+ * The steps common to all reservation commands: checking the sender and its space version, and combining the items'
+ * results. The command's result is that of the first item not fully granted, or PARTIAL if anything was granted
+ * besides.
  */
 public final class ReservationSteps {
     private final Replies replies;
@@ -40,13 +41,15 @@ public final class ReservationSteps {
         this.replies = replies;
     }
 
-    /** Whether the sender may reserve under a version; false after a refusal was sent. */
+    /** Returns whether the sender may reserve under this space version. Otherwise it also sends a refusal. */
     boolean accepts(final CommandContext command, final long version) {
         em = senders.identify(command);
         return em != RowTable.NONE && senders.acceptsVersion(command, em, version) && readiness.accepts(command);
     }
 
-    /** Opens the version for so many items, the first of which may follow; false after a refusal was sent. */
+    /**
+     * Checks the item count and opens the space version for grants. On failure it sends a refusal and returns false.
+     */
     boolean opens(final CommandContext command, final long version, final int count) {
         if (count == 0) {
             replies.send(command, ResultCode.MALFORMED, Reason.EMPTY, 1, 0);
@@ -70,7 +73,7 @@ public final class ReservationSteps {
         return true;
     }
 
-    /** Counts an item that was decided. */
+    /** Merges an item's result into the command's result. */
     void count(final ReservationItem item) {
         isAnyGranted |= item.result() == ResultCode.OK || item.result() == ResultCode.PARTIAL;
         if (result == ResultCode.OK) {
@@ -81,13 +84,13 @@ public final class ReservationSteps {
         }
     }
 
-    /** Writes how the command ended. */
+    /** Writes the command's overall result to the reply header. */
     void encode(final ReplyHeaderEncoder header, final CommandContext command) {
         final boolean isPartial = result != ResultCode.OK && isAnyGranted;
         Replies.fill(header, command, isPartial ? ResultCode.PARTIAL : result, reason);
     }
 
-    /** Row of the extent manager that was accepted. */
+    /** Returns the row of the extent manager found by {@link #accepts}. */
     int em() {
         return em;
     }
@@ -100,7 +103,7 @@ public final class ReservationSteps {
         return found;
     }
 
-    /** The command is answered; its sender need not wait until what was granted stands in every table. */
+    /** Writes the pending grants to the tables. Call it after replying, so that the sender does not wait for this. */
     void end(final CommandContext command) {
         grant.close();
         senders.seen(command, em);

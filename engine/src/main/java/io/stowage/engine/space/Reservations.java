@@ -10,11 +10,11 @@ import io.stowage.engine.table.Invariant;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Space promised under a space version: granted, given back, dropped by a report. Keeps the reservation rows, the sums
- * per version and the pending terms of the chunks in step.
+ * Adds, releases and drops reservations. It keeps the reservation rows, the totals per space version and the chunks'
+ * pending terms consistent.
  */
 public final class Reservations {
-    /** So many that the processor always has some to wait for, and so few that what was read is still there. */
+    /** The batch size: large enough for cache misses to overlap, and small enough that the rows stay in cache. */
     private static final int ROWS_AT_A_TIME = 32;
 
     private final ExtentManagerTable ems;
@@ -22,7 +22,7 @@ public final class Reservations {
     private final SpaceAccounting accounting;
     private final int[] found = new int[ROWS_AT_A_TIME];
 
-    /** Never read: a field that is written keeps the reads ahead from being optimised away. */
+    /** Never read. Writing it keeps the prefetching reads from being optimised away. */
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
@@ -37,8 +37,8 @@ public final class Reservations {
     }
 
     /**
-     * Promises segments, of which several may stand on one chunk. Of many all that is going to be read is asked for before anything is
-     * changed: so they wait for memory together instead of one after the other.
+     * Reserves segments, several of which may be on one chunk. Each batch reads all its rows before changing any, so
+     * that cache misses overlap.
      */
     void add(final int em, final int slot, final PlacedSegments segments, final int from, final int to) {
         final int spaceClass = segments.spaceClass();
@@ -61,7 +61,7 @@ public final class Reservations {
         ems.addReserved(em, slot, (to - from) * bytes, to - from);
     }
 
-    /** Holds space at the destination of a reposition. */
+    /** Reserves space on the destination of a reposition. */
     void addRx(final int em, final int slot, final int chunk, final int spaceClass, final long bytes) {
         rows.addRx(findOrCreate(em, slot, chunk, spaceClass), bytes, 1);
         ems.addReservedRx(em, slot, bytes, 1);
@@ -79,12 +79,18 @@ public final class Reservations {
         return row;
     }
 
-    /** The row of what is reserved on a chunk, or {@link RowTable#NONE}. It stays where it is until its last segment is given back. */
+    /**
+     * Returns the matching reservation row, or {@link RowTable#NONE}. The row stays valid until its last segment is
+     * released.
+     */
     int find(final int em, final int slot, final int chunk, final int spaceClass) {
         return rows.find(em, slot, chunk, spaceClass);
     }
 
-    /** Whether so many segments of that size can be taken out of a row and leave a row that is whole. */
+    /**
+     * Returns whether {@code count} segments of this size can be subtracted from a row, leaving its bytes and segments
+     * both positive or both zero.
+     */
     boolean holds(final int row, final boolean rx, final long bytes, final int count) {
         final long reserved = reservedBytes(row, rx);
         final int segments = rx ? rows.rxSegments(row) : rows.segments(row);
@@ -95,7 +101,7 @@ public final class Reservations {
         return rx ? rows.rxBytes(row) : rows.bytes(row);
     }
 
-    /** Takes one segment of a row back; nothing was written, so its bytes go nowhere. */
+    /** Releases one reserved segment. It was never written, so its bytes do not move to another term. */
     void giveBack(final int em, final int slot, final int row, final long bytes) {
         rows.add(row, -bytes, -1);
         ems.addReserved(em, slot, -bytes, -1);
@@ -103,7 +109,7 @@ public final class Reservations {
         removeIfEmpty(em, slot, row);
     }
 
-    /** Gives back the destination of a reposition that never began. */
+    /** Releases the destination space of a reposition that never started. */
     void giveBackRx(final int em, final int slot, final int row, final long bytes) {
         rows.addRx(row, -bytes, -1);
         ems.addReservedRx(em, slot, -bytes, -1);
@@ -123,12 +129,15 @@ public final class Reservations {
         }
     }
 
-    /** What becomes of a reservation that a report covers. */
+    /** Receives each reservation that is dropped because a report covers it. */
     interface Dropped {
         void onDropped(int em, int chunk, int spaceClass, long bytes, long rxBytes);
     }
 
-    /** Drops every version below a report's; the bytes leave the pending terms and are handed on. */
+    /**
+     * Drops all reservations below a report's version: subtracts them from the pending terms and passes them to the
+     * callback.
+     */
     void dropBelow(final int em, final long version, final Dropped dropped) {
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
             final long open = ems.version(em, slot);
@@ -155,7 +164,7 @@ public final class Reservations {
         ems.closeVersion(em, slot);
     }
 
-    /** Recomputes the sums of every version from its rows. */
+    /** Checks each space version's totals against its rows. */
     public void verify() {
         int found = 0;
         for (int em = 0; em < ems.highWater(); em++) {

@@ -6,27 +6,27 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Term;
 
 /**
- * How bytes flow between the terms of a chunk when rows of reports change.
+ * Moves bytes between a chunk's accounting terms when an extent manager's reported rows change.
  *
- * <p>For each chunk and space class of an extent manager, with {@code old} and {@code new} the rows in force before and
- * after, and {@code dropped} the reservations of the versions that a report covers:
+ * <p>For each chunk and space class, let {@code old} and {@code new} be the reported bytes before and after, and
+ * {@code dropped} the reservations that the report covers. Rx is space for incoming copies.
  *
  * <pre>
- *  thick:  thick   += new - old                thickRx += newRx - oldRx      (droppedRx left thickRx before)
+ *  thick:  thick   += new - old                thickRx += newRx - oldRx      (droppedRx is already subtracted)
  *  thin:   thinNew += max(dropped + rxEnded + madeThin, new - old), where
  *          rxEnded  = max(0, oldRx + droppedRx - newRx)
- *          madeThin = min(new, thick bytes that are gone), in a report; a delta tells it by itself
+ *          madeThin = min(new, removed thick bytes) for a report; a delta states the change exactly
  *          thinNominal += new - old            thinRx  += newRx - oldRx
  *  both:   prefetched += newPrefetched - oldPrefetched, and
- *          dropped  = max(0, reservations + oldPrefetched - newPrefetched): what is still in stock has not become live
+ *          dropped  = max(0, reservations + oldPrefetched - newPrefetched), since unused stock is not live
  * </pre>
  *
- * The maximum covers segments that grew without a reservation known here (a provision change, or a state that was started
- * afresh): a thin segment is covered from the moment that it is known until its chunk has measured it. The next
- * measurements settle whatever was counted too much.
+ * The maximum covers growth without a known reservation, such as a provision change or a state started afresh. A thin
+ * segment thus counts in full from when it is known until its chunk has measured it. Later measurements remove any
+ * overcount.
  */
 public final class Settlement {
-    /** thinNew never grows beyond this, whatever is reported; far above any real chunk, far below an overflow. */
+    /** The cap on thinNew, whatever is reported. It is far above any real chunk's size and far below overflow. */
     private static final long MAX_THIN_NEW = 1L << 58;
 
     private final ChunkSpaceTable space;
@@ -44,11 +44,11 @@ public final class Settlement {
     }
 
     /**
-     * Changes the terms of a chunk.
+     * Applies a row's change to its chunk's terms.
      *
-     * @param growth     of its nominal bytes.
-     * @param rxGrowth   of its rx bytes.
-     * @param becameLive bytes that left pending or rx and may be live now.
+     * @param growth the change in nominal bytes.
+     * @param rxGrowth the change in bytes reserved for incoming copies.
+     * @param becameLive the bytes that left the pending or rx terms and may now hold data.
      */
     void settle(final int chunk, final int spaceClass, final long growth, final long rxGrowth, final long becameLive) {
         final int tier = SpaceClass.tier(spaceClass);

@@ -11,7 +11,10 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
 import io.stowage.engine.table.Invariant;
 
-/** The only code that changes a byte of any space term, and with it every sum above. Each change is O(1). */
+/**
+ * Makes all changes to the chunks' space accounting terms, and keeps the totals derived from them consistent. Each
+ * change is O(1).
+ */
 public final class SpaceAccounting {
     private final ChunkSpaceTable space;
     private final ClusterTable cluster;
@@ -25,14 +28,14 @@ public final class SpaceAccounting {
         this.candidates = candidates;
     }
 
-    /** Makes the space row of a chunk that was just registered. */
+    /** Creates the space row of a newly registered chunk. */
     public void open(final int chunk) {
         final int row = space.create();
         Invariant.check(row == chunk, "chunk and space tables run in step");
         candidates.invalidate();
     }
 
-    /** Forgets the space row of a chunk on which nothing is left. */
+    /** Deletes the space row of a chunk that is being removed. */
     public void close(final int chunk) {
         for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
             cluster.addCapacity(tier, -space.capacity(chunk, tier));
@@ -43,12 +46,7 @@ public final class SpaceAccounting {
         candidates.invalidate();
     }
 
-    /**
-     * Changes a term.
-     *
-     * @param term  of {@link Term}.
-     * @param delta bytes.
-     */
+    /** Adds {@code delta} bytes to a {@link Term}, and updates the cluster's totals and the candidate index. */
     void add(final int chunk, final int tier, final int priority, final int term, final long delta) {
         if (delta == 0) {
             return;
@@ -70,7 +68,9 @@ public final class SpaceAccounting {
         add(chunk, SpaceClass.tier(spaceClass), SpaceClass.priority(spaceClass), term, delta);
     }
 
-    /** Counts segments as pending. The index of candidates is not told: a {@link Grant} does that. */
+    /**
+     * Adds segments to their chunks' pending terms. It does not update the candidate index; {@link Grant} does that.
+     */
     void reserve(final PlacedSegments segments, final int from, final int to) {
         final int tier = SpaceClass.tier(segments.spaceClass());
         final int priority = SpaceClass.priority(segments.spaceClass());
@@ -82,21 +82,22 @@ public final class SpaceAccounting {
         cluster.addAllocated(tier, (to - from) * bytes);
     }
 
-    /** Loads what a reservation is going to change. */
+    /** Reads the row that a reservation will change, to bring it into the CPU cache. */
     long touch(final int chunk, final int spaceClass) {
         return space.allocated(chunk, SpaceClass.tier(spaceClass));
     }
 
     /**
-     * Takes over what a keepalive measured of one tier.
+     * Stores a keepalive's measurements for one tier.
      *
-     * @param total             capacity, bytes.
-     * @param failed            of it, bytes.
-     * @param usedByNormal      measured thin bytes of NORMAL segments.
-     * @param usedByPrioritized measured thin bytes of PRIORITIZED segments.
-     * @param fence             newest position that the chunk had received before it measured; negative: none.
-     * @param position          of the keepalive: seals what became live before it.
-     * @return whether the capacity changed; {@link CandidateIndex#chunkChanged} must hear of it.
+     * @param total the total capacity in bytes.
+     * @param failed the failed part of the capacity.
+     * @param usedByNormal the measured thin bytes of NORMAL segments.
+     * @param usedByPrioritized the measured thin bytes of PRIORITIZED segments.
+     * @param fence the latest fence that the chunk received before measuring, or negative if none.
+     * @param position the keepalive's log position, which a later fence must reach to cover the thin data that is live
+     *     now.
+     * @return whether the capacity changed; if so, call {@link CandidateIndex#chunkChanged}.
      */
     public boolean measured(
             final int chunk,
@@ -118,8 +119,8 @@ public final class SpaceAccounting {
         final boolean ages = space.term(chunk, tier, Term.THIN_NEW_FRESH) != 0;
         measuredPriority(chunk, tier, 0, usedByNormal, covered);
         measuredPriority(chunk, tier, 1, usedByPrioritized, covered);
-        // An aging generation that nothing joins keeps its seal: a chunk whose fence always lags would never reach a
-        // seal that moved with every keepalive.
+        // An aging generation that gains no bytes keeps its mark. A chunk whose fence always lags would never reach a
+        // mark that moved with every keepalive.
         if (covered || ages) {
             space.seal(chunk, tier, position);
         }
@@ -127,8 +128,8 @@ public final class SpaceAccounting {
     }
 
     /**
-     * The generations of thinNew: what the measurement covers is dropped, what is fresh ages, and nothing that became
-     * live after the measurement can be erased by it.
+     * Stores the measured thin bytes and advances the generations of thinNew: the aging one is dropped if covered, and
+     * the fresh one starts aging. Data that became live after the measurement is thus never dropped.
      */
     private void measuredPriority(
             final int chunk, final int tier, final int priority, final long used, final boolean covered) {
@@ -142,13 +143,8 @@ public final class SpaceAccounting {
     }
 
     /**
-     * Whether a measurement tells nothing new, and nothing waits for one.
-     *
-     * @param total             capacity, bytes.
-     * @param failed            of it, bytes.
-     * @param usedByNormal      measured thin bytes of NORMAL segments.
-     * @param usedByPrioritized measured thin bytes of PRIORITIZED segments.
-     * @return true if {@link #measured} would change no figure.
+     * Returns whether {@link #measured} would change no byte count: the values equal the stored ones, and no thin data
+     * awaits measurement.
      */
     public boolean isAsMeasured(
             final int chunk,
@@ -165,32 +161,31 @@ public final class SpaceAccounting {
                 && space.term(chunk, tier, Term.THIN_NEW_AGING) == 0;
     }
 
-    /** Session over which a chunk's newest measurement came: session; 0: none that is known. */
+    /** Returns the session that delivered the chunk's latest measurement, or 0 if unknown. */
     public long measuredOver(final int chunk) {
         return space.session(chunk);
     }
 
-    /** Notes over which session a measurement came. */
+    /** Records the session that delivered the chunk's latest measurement. */
     public void measuredOver(final int chunk, final long sessionId) {
         space.session(chunk, sessionId);
     }
 
-    /** The host started again: every session is gone, and session ids may start anew. */
+    /** Clears all recorded sessions after a server restart, because session IDs may be reused. */
     public void forgetSessions() {
         for (int chunk = 0; chunk < space.highWater(); chunk++) {
             space.session(chunk, 0);
         }
     }
 
-    /** Total capacity that a chunk told of a tier, bytes. */
+    /** Returns the total capacity in bytes that the chunk reported for a tier. */
     public long total(final int chunk, final int tier) {
         return space.total(chunk, tier);
     }
 
     /**
-     * Bytes that are reserved on a chunk on which no report counts a segment.
-     *
-     * @return what is pending or prefetched, and the rx, which can only be pending there.
+     * Returns the chunk's pending, prefetched and incoming-copy (rx) bytes. Use it for a chunk without reported
+     * segments, where all rx bytes are still reservations.
      */
     public long reserved(final int chunk) {
         long bytes = 0;
@@ -204,7 +199,7 @@ public final class SpaceAccounting {
         return bytes;
     }
 
-    /** A chunk no longer offers a tier: it has no capacity there, but nothing that was counted is dropped. */
+    /** Sets the capacity of a tier that the chunk no longer offers to zero. Its allocated space still counts. */
     public void withdrawn(final int chunk, final int tier) {
         cluster.addCapacity(tier, -space.capacity(chunk, tier));
         candidates.capacityChanged(chunk, tier, -space.capacity(chunk, tier));
@@ -213,7 +208,8 @@ public final class SpaceAccounting {
     }
 
     /**
-     * Nobody measures a tier any more that a chunk does not offer: what is counted of its thin segments goes as they go from the reports.
+     * Caps the thin usage of a tier that the chunk no longer offers at its reported nominal size. The tier is no longer
+     * measured, so only reports can reduce its usage.
      */
     public void cutToReported(final int chunk, final int tier) {
         for (int priority = 0; priority < SpaceClass.PRIORITIES; priority++) {
@@ -229,7 +225,7 @@ public final class SpaceAccounting {
         }
     }
 
-    /** Recomputes every sum from the terms. */
+    /** Checks the allocated totals of the chunks and the cluster against the terms. */
     public void verify(final ChunkTable chunks) {
         final long[] capacity = new long[SpaceClass.TIERS];
         final long[] allocated = new long[SpaceClass.TIERS];

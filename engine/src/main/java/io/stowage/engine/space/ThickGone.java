@@ -3,11 +3,11 @@ package io.stowage.engine.space;
 import io.stowage.engine.state.SpaceClass;
 
 /**
- * THICK bytes, rx and reservations included, that the last report of an extent manager had on a chunk and the next one has
- * no more. They may have become THIN without anybody telling: a report alone cannot say whether its thin segments are those
- * of before or were thick, when others were removed meanwhile.
+ * Tracks the THICK bytes, including incoming copies and reservations, that disappear from a chunk between two reports
+ * of an extent manager. They may have become THIN without a delta: if other segments were deleted meanwhile, a report
+ * cannot show whether its thin segments are old or converted.
  *
- * <p>By chunk, tier and priority; all zeros between commands.
+ * <p>Indexed by chunk, tier and priority. All zero between commands.
  */
 final class ThickGone {
     private static final int GROUPS = SpaceClass.TIERS * SpaceClass.PRIORITIES;
@@ -22,7 +22,7 @@ final class ThickGone {
         bytes[group(chunk, spaceClass)] += change;
     }
 
-    /** What may have become thin of it: no more than is thin now. */
+    /** Returns the most removed thick bytes that may have become thin, which is at most {@code thinBytes}. */
     long madeThin(final int chunk, final int spaceClass, final long thinBytes) {
         return Math.min(thinBytes, Math.max(0, bytes[group(chunk, spaceClass)]));
     }

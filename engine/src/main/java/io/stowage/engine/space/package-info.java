@@ -1,7 +1,7 @@
 /**
- * Accounting: the terms of each chunk's space, the reports of the extent managers and their open reservations.
+ * Space accounting: each chunk's terms, and the reports and open reservations of extent managers.
  *
- * <p>Called by the dispatcher; placement reads it. It alone changes a byte of any sum.
+ * <p>Only this package changes the accounting. The dispatcher calls it, and placement reads its tables.
  */
 @NullMarked
 package io.stowage.engine.space;

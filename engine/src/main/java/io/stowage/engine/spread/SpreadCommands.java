@@ -26,7 +26,7 @@ import io.stowage.engine.state.StopCheckTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** Stores what extent managers report about the safety of their data, and notifies them when they have to count again. */
+/** Stores the spread reports of extent managers, and notifies them when they must recount. */
 public final class SpreadCommands {
     private static final int DEFAULT_POOL_ROW = 0;
 
@@ -48,7 +48,10 @@ public final class SpreadCommands {
         this.replies = replies;
     }
 
-    /** A report replaces the previous one. One that does not fit into the table still ends that: what it claimed may no longer hold. */
+    /**
+     * Replaces the sender's spread report. If the new one does not fit in the table, the old one is still dropped,
+     * because it may no longer be true.
+     */
     public void report(final CommandContext command) {
         final int em = senders.identify(command);
         if (em == RowTable.NONE || !isValid(command)) {
@@ -73,7 +76,7 @@ public final class SpreadCommands {
         return report.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
     }
 
-    /** False after a refusal was sent. */
+    /** Returns whether the report is valid. Otherwise it also sends a refusal. */
     private boolean isValid(final CommandContext command) {
         final long version = wrap(command).safetyVersion();
         if (version < 1 || version > safety.current()) {
@@ -151,7 +154,10 @@ public final class SpreadCommands {
         }
     }
 
-    /** A heartbeat, from feature level 4 on, after its counts of missing segments were stored. */
+    /**
+     * Updates the extent manager's safety flags from a heartbeat. Called from feature level 4 on, after its counts of
+     * missing segments are stored.
+     */
     public void onHeartbeat(final int em, final EmHeartbeatDecoder heartbeat) {
         final long missing = (long) ems.missing(em, Missing.AT_RISK)
                 + ems.missing(em, Missing.ONE_LEFT)
@@ -162,7 +168,7 @@ public final class SpreadCommands {
         final boolean needsRecover = heartbeat.needsRecover() == BooleanType.TRUE;
         ems.safety(em, Safety.HAS_HEARTBEAT, true);
         ems.safety(em, Safety.IS_DEGRADED, needsRecover || missing + stuck + damaged > 0);
-        // An application that runs its own rebuilds sets the flag, and counts nothing.
+        // An application that runs its own rebuilds sets the flag but reports no counts.
         ems.safety(em, Safety.IS_REBUILDING, needsRecover && (missing > stuck || stuck == 0));
         ems.safety(
                 em,
@@ -177,13 +183,19 @@ public final class SpreadCommands {
         return count == EmHeartbeatDecoder.staleSegmentsNullValue() ? 0 : count;
     }
 
-    /** An extent manager has restarted, or is removed. It may have changed its table after its last report. */
+    /**
+     * Discards the spread report and heartbeat state of a restarted or removed extent manager, whose extents may have
+     * changed since.
+     */
     public void forget(final int em) {
         dropReport(em);
         ems.safety(em, Safety.HAS_HEARTBEAT, false);
     }
 
-    /** The server has restarted. Extent managers that were connected may have changed their tables meanwhile. */
+    /**
+     * Discards the reports of all previously connected extent managers after a server restart, because their extents
+     * may have changed meanwhile.
+     */
     public void onRestart() {
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em) && ems.session(em) != 0) {

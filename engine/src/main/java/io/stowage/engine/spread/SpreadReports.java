@@ -13,7 +13,7 @@ import io.stowage.engine.state.SpreadTable.Count;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** Which spread reports can be relied on, and what they mean for balance. */
+/** Decides which spread reports are current, and derives from them whether balance must wait. */
 public final class SpreadReports {
     private static final long MAX_AGE_MS = 180_000;
 
@@ -48,7 +48,9 @@ public final class SpreadReports {
         return isCurrentSince(em, safety.reportsValidFrom(), nowMs);
     }
 
-    /** Whether an extent manager has a recent report that rests on a safety version or a later one. */
+    /**
+     * Returns whether the extent manager is responsive and has a recent report based on at least this safety version.
+     */
     public boolean isCurrentSince(final int em, final long version, final long nowMs) {
         final long ageMs = ageMs(em, nowMs);
         return ems.safety(em, Safety.REPORT_VERSION) >= version
@@ -57,7 +59,7 @@ public final class SpreadReports {
                 && !isUnresponsive(em, nowMs);
     }
 
-    /** {@return -1 if there is no report, or the clock was set back behind it} */
+    /** {@return the age of the spread report, or -1 if there is none or the clock was set back to before it} */
     public long ageMs(final int em, final long nowMs) {
         return ems.is(em, Safety.REPORT_VERSION) ? Math.max(-1, nowMs - ems.safety(em, Safety.REPORT_AT)) : -1;
     }
@@ -66,17 +68,20 @@ public final class SpreadReports {
         return silence.silentMs(em, nowMs) > 0;
     }
 
-    /** Whether a current report counts extents in a tier of a pool that wait for a move to spread them better. */
+    /** Returns whether any current report has extents in the pool's tier waiting for spread repair. */
     public boolean hasWaitingMoves(final int pool, final int tier, final long nowMs) {
         return isCounted(pool, tier, Count.MOVES_WAITING, nowMs);
     }
 
-    /** Whether a current report counts extents in a tier of a pool that wait for a replica on their volume's node. */
+    /** Returns whether any current report has extents in the pool's tier waiting for a local replica. */
     public boolean hasWaitingLocality(final int pool, final int tier, final long nowMs) {
         return isCounted(pool, tier, Count.LOCALITY_WAITING, nowMs);
     }
 
-    /** The number of extents in a tier of a pool, which no change of the chunks outdates; 0 unless every extent manager with data has a recent report. */
+    /**
+     * Returns the number of extents in a pool's tier, or 0 unless every extent manager with data has a recent report.
+     * Any safety version will do, because chunk changes do not affect the count.
+     */
     public long extents(final int pool, final int tier, final long nowMs) {
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em) && ems.hasData(em) && !isCurrentSince(em, 1, nowMs)) {
@@ -94,7 +99,10 @@ public final class SpreadReports {
         return extents;
     }
 
-    /** Whether rebuilds can make progress in a pool. A heartbeat names no pool, so without a current report it counts wherever its sender may have data. */
+    /**
+     * Returns whether the pool has rebuilds that can make progress. Heartbeats name no pool, so without a current
+     * report they count for every pool in which their sender may have data.
+     */
     public boolean isRebuilding(final int pool, final long nowMs) {
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em)

@@ -6,12 +6,12 @@ import io.stowage.engine.state.SpreadTable.Level;
 import io.stowage.engine.state.Tables;
 import java.util.Arrays;
 
-/** The sums of the current spread reports for one tier of one pool. Reusable. */
+/** Sums the current spread reports for one tier of one pool. An instance is reusable. */
 public final class SpreadSums {
     /** The largest count that a reply carries. */
     private static final long MAX_COUNT = 0xFFFF_FFFEL;
 
-    /** So that the sum of two fits into a long. */
+    /** The cap on sink bytes, chosen so that the sum of two values fits in a long. */
     static final long MAX_SINK_BYTES = Long.MAX_VALUE / 2;
 
     private static final Level[] LEVELS = Level.values();
@@ -48,7 +48,10 @@ public final class SpreadSums {
         }
     }
 
-    /** Extents that survive the loss of so many domains of a level, and no more. */
+    /**
+     * Returns the number of extents that survive the loss of exactly {@code losses} domains of a level. The highest
+     * value also includes those that survive more.
+     */
     public long survival(final Level level, final int losses) {
         return Math.min(MAX_COUNT, survival[level.ordinal() * SpreadTable.LOSSES + losses]);
     }
@@ -66,9 +69,10 @@ public final class SpreadSums {
     }
 
     /**
-     * Corrects how many domains may be lost one after the other: free space is of no use if the first loss destroys an extent.
+     * Returns how many domains can be lost one after another: 0 if a single loss would destroy an extent, or else
+     * {@code byFreeSpace}.
      *
-     * @param byFreeSpace how many the free space could rebuild.
+     * @param byFreeSpace the number of domains that the free space could rebuild.
      */
     public int losable(final Level level, final int byFreeSpace) {
         return survival(level, 0) > 0 ? 0 : byFreeSpace;

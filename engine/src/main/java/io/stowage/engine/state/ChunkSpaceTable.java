@@ -6,19 +6,19 @@ import io.stowage.engine.table.TableMemory;
 import java.util.List;
 
 /**
- * Every term of every chunk's space; a row has the number of its chunk's row. What a reservation changes stands in tables of
- * its own, {@link ReservedSpaceTable}, one for each tier; the rest here.
+ * Stores the capacity and space accounting terms of each chunk, with the same row numbers as the chunk table. The
+ * values that a reservation changes are in a separate {@link ReservedSpaceTable} per tier.
  *
  * <pre>
- *  one tier (128 bytes); what has two priorities: NORMAL, then PRIORITIZED
+ *  one tier (128 bytes); each term has two values: NORMAL, then PRIORITIZED
  *    0 total                     8 failed
- *   16 seal of the aging generation, log position
- *   24 session of the newest measurement, in the first tier only
+ *   16 seal: the log position that a fence must reach to drop the aging generation
+ *   24 session of the latest measurement, in the first tier only
  *   32 the other terms, in the order of their numbers
- *  from level 4 on, behind both tiers: the prefetched term of each tier
+ *  from feature level 4 on, after both tiers: the prefetched term of each tier
  * </pre>
  *
- * The allocated sums are kept with each change of a term, so that a view and a change are O(1).
+ * The allocated totals are updated with each term, so reads and updates are O(1).
  */
 public final class ChunkSpaceTable extends RowTable {
     private static final int TERM_STRIDE = SpaceClass.PRIORITIES * Long.BYTES;
@@ -35,11 +35,7 @@ public final class ChunkSpaceTable extends RowTable {
 
     private final ReservedSpaceTable[] reserved = new ReservedSpaceTable[SpaceClass.TIERS];
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity chunks at most.
-     */
+    /** Allocates the table for up to {@code capacity} chunks. */
     public ChunkSpaceTable(final TableMemory memory, final int capacity) {
         super(memory, "chunkSpace", ROW_LENGTHS, capacity);
         for (int i = 0; i < reserved.length; i++) {
@@ -47,7 +43,7 @@ public final class ChunkSpaceTable extends RowTable {
         }
     }
 
-    /** {@return the tables that belong to this one, one for each tier} */
+    /** {@return the {@link ReservedSpaceTable} of each tier} */
     public List<RowTable> parts() {
         return List.of(reserved);
     }
@@ -67,21 +63,17 @@ public final class ChunkSpaceTable extends RowTable {
         give(chunk);
     }
 
-    /** Total capacity that a chunk reported, bytes. */
+    /** Returns the total capacity that the chunk reported, in bytes. */
     public long total(final int chunk, final int tier) {
         return buffer.getLong(tierOffset(chunk, tier) + TOTAL);
     }
 
-    /** Failed capacity that a chunk reported, bytes. */
+    /** Returns the failed capacity that the chunk reported, in bytes. */
     public long failed(final int chunk, final int tier) {
         return buffer.getLong(tierOffset(chunk, tier) + FAILED);
     }
 
-    /**
-     * Valid capacity: total less failed.
-     *
-     * @return bytes.
-     */
+    /** Returns the valid capacity in bytes: total minus failed. */
     public long capacity(final int chunk, final int tier) {
         final int offset = tierOffset(chunk, tier);
         return buffer.getLong(offset + TOTAL) - buffer.getLong(offset + FAILED);
@@ -109,39 +101,29 @@ public final class ChunkSpaceTable extends RowTable {
         buffer.putLong(tierOffset(chunk, 0) + SESSION, sessionId);
     }
 
-    /** Sum of the terms, both priorities, bytes. */
+    /** Returns the allocated bytes of both priorities. */
     public long allocated(final int chunk, final int tier) {
         return reserved[tier].allocated(chunk);
     }
 
-    /** What is allocated for data that exists or is on its way, bytes. */
+    /** Returns the allocated bytes, excluding prefetched placements. */
     public long withoutPrefetched(final int chunk, final int tier) {
         return allocated(chunk, tier) - term(chunk, tier, Term.PREFETCHED);
     }
 
-    /** Sum of the terms of one priority, bytes. */
+    /** Returns the allocated bytes of one priority. */
     public long allocated(final int chunk, final int tier, final int priority) {
         return reserved[tier].allocated(chunk, priority);
     }
 
-    /**
-     * One term of one priority.
-     *
-     * @param term of {@link Term}.
-     * @return bytes.
-     */
+    /** Returns the bytes of a {@link Term} for one priority. */
     public long term(final int chunk, final int tier, final int priority, final int term) {
         return term < ReservedSpaceTable.TERMS
                 ? reserved[tier].term(chunk, priority, term)
                 : buffer.getLong(termOffset(chunk, tier, priority, term));
     }
 
-    /**
-     * One term, both priorities.
-     *
-     * @param term of {@link Term}.
-     * @return bytes.
-     */
+    /** Returns the bytes of a {@link Term}, summed over both priorities. */
     public long term(final int chunk, final int tier, final int term) {
         return term(chunk, tier, 0, term) + term(chunk, tier, 1, term);
     }

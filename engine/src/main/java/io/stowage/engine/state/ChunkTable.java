@@ -8,32 +8,32 @@ import io.stowage.engine.table.TableBuffer;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Storage daemons: identity, place, state and what the last keepalive said, two cache lines each. Space is in a table of
- * its own with the same row numbers.
+ * Stores each chunk's identity, location, state and last keepalive, in two cache lines per row. Space is in a separate
+ * table with the same row numbers. <i>Active time</i> is log time without Stowage's own pauses.
  *
  * <pre>
  *    0 id                4 node row + 1     8 pool row + 1     12 port u16 | admin u8 | health u8
- *   16 isolation u8 | tiers u8 | claim u16 20 excused at, s of the clock without pauses
- *   24 incarnation      32 last keepalive, ms of the log's clock
- *   40 alive at, ms of the clock without pauses               48 newest acknowledged position
+ *   16 isolation u8 | tiers u8 | claim u16 20 loss last postponed at, s of active time
+ *   24 incarnation      32 last keepalive, ms of log time
+ *   40 alive at, ms of active time         48 newest acknowledged position
  *   56 capabilities     64 raw capacity
  *   72 read iops | write iops              80 read bytes/s     88 write bytes/s
  *   96 running recovers | migrates | sinks | elevates, u16 each
  *  104 segments        112 next on node + 1                   116 previous on node + 1
- *  120 space rows      124 commands given since the last keepalive
+ *  120 space rows      124 repositions assigned since the last keepalive
  * </pre>
  */
 public final class ChunkTable extends RowTable {
-    /** Isolated because its node is in maintenance. */
+    /** Isolation bit: the chunk's node is in maintenance. */
     public static final int MAINTENANCE_BIT = 1;
 
-    /** Isolated because its network is poor. */
+    /** Isolation bit: the chunk was isolated manually, with the {@code Isolate} command. */
     public static final int SUBHEALTH_BIT = 2;
 
-    /** Isolated because others hardly reach its node. */
+    /** Isolation bit: probes show that the node's network is degraded. */
     public static final int NETWORK_BIT = 4;
 
-    /** In the byte of the tiers. */
+    /** The flag for {@link #isLoadMeasured}, stored in the tiers byte. */
     private static final int LOAD_MEASURED_BIT = 0x40;
 
     private static final int ID = 0;
@@ -68,17 +68,13 @@ public final class ChunkTable extends RowTable {
     private final LongIndex byId;
     private final LongIndex byEndpoint;
 
-    /** For each chunk its segments on the PERFORMANCE tier: derived from the reports. */
+    /** The segment count of each chunk's PERFORMANCE tier, derived from the space rows. */
     private final TableBuffer onPerformance;
 
-    /** For each chunk the slots that repositions hold there: derived from these. */
+    /** The slots in use on each chunk, derived from the running repositions. */
     private final TableBuffer slots;
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity chunks at most.
-     */
+    /** Allocates the table for up to {@code capacity} chunks. */
     public ChunkTable(final TableMemory memory, final int capacity) {
         super(memory, "chunks", STRIDE, capacity);
         byId = new LongIndex(memory, capacity);
@@ -87,16 +83,15 @@ public final class ChunkTable extends RowTable {
         slots = memory.allocate((long) capacity * Integer.BYTES);
     }
 
-    /** Finds a chunk: its row, or {@link #NONE}. */
+    /** Returns the row of the chunk with this ID, or {@link #NONE}. */
     public int findById(final int id) {
         return byId.find(id);
     }
 
     /**
-     * Finds a chunk by its natural key.
+     * Returns the row of the chunk at an address, or {@link #NONE}.
      *
-     * @param node row of its node, which stands for the ip.
-     * @return its row, or {@link #NONE}.
+     * @param node the row of the node, which determines the IP address.
      */
     public int findByEndpoint(final int node, final int port) {
         return byEndpoint.find(endpoint(node, port));
@@ -121,9 +116,9 @@ public final class ChunkTable extends RowTable {
     }
 
     /**
-     * A chunk is somewhere else.
+     * Sets a chunk's node and port.
      *
-     * @param port of it; 0: nobody knows where its disk is.
+     * @param port the port, or 0 if the disk's location is unknown.
      */
     public void place(final int row, final int node, final int port) {
         unindex(row);
@@ -144,7 +139,10 @@ public final class ChunkTable extends RowTable {
         }
     }
 
-    /** Rebuilds what is derived from the rows; {@link #deriveSegments} adds what the reports hold, {@link #addSlots} what repositions do. */
+    /**
+     * Rebuilds the indexes and clears the derived counts. The caller restores those with {@link #deriveSegments} and
+     * {@link #addSlots}.
+     */
     public void rebuildIndex() {
         byId.clear();
         byEndpoint.clear();
@@ -158,22 +156,21 @@ public final class ChunkTable extends RowTable {
         }
     }
 
-    /** Whether a row holds a chunk: false for a free row. */
+    /** Returns whether the row holds a chunk. */
     public boolean isUsed(final int row) {
         return buffer.getInt(offset(row) + NODE) != 0;
     }
 
-    /** Id of a chunk. */
     public int id(final int row) {
         return buffer.getInt(offset(row) + ID);
     }
 
-    /** Node that a chunk runs on: row in the node table. */
+    /** Returns the row of the chunk's node. */
     public int node(final int row) {
         return buffer.getInt(offset(row) + NODE) - 1;
     }
 
-    /** Pool that a chunk belongs to: row in the pool table. */
+    /** Returns the row of the chunk's pool. */
     public int pool(final int row) {
         return buffer.getInt(offset(row) + POOL) - 1;
     }
@@ -182,12 +179,12 @@ public final class ChunkTable extends RowTable {
         buffer.putInt(offset(row) + POOL, pool + 1);
     }
 
-    /** Port of a chunk: 1 to 65,535. */
+    /** Returns the chunk's port, or 0 if another disk has taken its address. */
     public int port(final int row) {
         return buffer.getShort(offset(row) + PORT) & 0xFFFF;
     }
 
-    /** What the operator wants of a chunk: code of the schema's AdminState. */
+    /** Returns the chunk's {@code AdminState} code. */
     public int adminState(final int row) {
         return buffer.getByte(offset(row) + ADMIN_STATE);
     }
@@ -196,7 +193,7 @@ public final class ChunkTable extends RowTable {
         buffer.putByte(offset(row) + ADMIN_STATE, (byte) state);
     }
 
-    /** What is known of a chunk: code of the schema's Health. */
+    /** Returns the chunk's {@code Health} code. */
     public int health(final int row) {
         return buffer.getByte(offset(row) + HEALTH);
     }
@@ -205,7 +202,10 @@ public final class ChunkTable extends RowTable {
         buffer.putByte(offset(row) + HEALTH, (byte) health);
     }
 
-    /** Why a chunk gets nothing new: {@link #MAINTENANCE_BIT} and {@link #SUBHEALTH_BIT}; 0: not isolated. */
+    /**
+     * Returns a combination of {@link #MAINTENANCE_BIT}, {@link #SUBHEALTH_BIT} and {@link #NETWORK_BIT}, or 0 if the
+     * chunk is not isolated.
+     */
     public int isolation(final int row) {
         return buffer.getByte(offset(row) + ISOLATION);
     }
@@ -214,12 +214,12 @@ public final class ChunkTable extends RowTable {
         buffer.putByte(offset(row) + ISOLATION, (byte) bits);
     }
 
-    /** Whether a chunk offers a tier: true if its last keepalive listed it. */
+    /** Returns whether the chunk's last keepalive listed the tier. */
     public boolean offers(final int row, final int tier) {
         return (buffer.getByte(offset(row) + TIERS) & 1 << tier) != 0;
     }
 
-    /** A bit for each tier that a chunk offers. */
+    /** Returns a mask with one bit for each tier that the chunk offers. */
     public int tiers(final int row) {
         return buffer.getByte(offset(row) + TIERS) & ~LOAD_MEASURED_BIT;
     }
@@ -228,7 +228,9 @@ public final class ChunkTable extends RowTable {
         buffer.putByte(offset(row) + TIERS, (byte) (bits | (isLoadMeasured(row) ? LOAD_MEASURED_BIT : 0)));
     }
 
-    /** Whether its last keepalive said that it measures its I/O load. Always false below feature level 4. */
+    /**
+     * Returns whether the chunk's last keepalive stated that it measures I/O load. Always false below feature level 4.
+     */
     public boolean isLoadMeasured(final int row) {
         return (buffer.getByte(offset(row) + TIERS) & LOAD_MEASURED_BIT) != 0;
     }
@@ -237,7 +239,7 @@ public final class ChunkTable extends RowTable {
         buffer.putByte(offset(row) + TIERS, (byte) (tiers(row) | (isMeasured ? LOAD_MEASURED_BIT : 0)));
     }
 
-    /** Known incarnation of a chunk: incarnation; 0: no keepalive yet. */
+    /** Returns the incarnation of the chunk's last keepalive, or 0 if it has sent none. */
     public long incarnation(final int row) {
         return buffer.getLong(offset(row) + INCARNATION);
     }
@@ -247,9 +249,9 @@ public final class ChunkTable extends RowTable {
     }
 
     /**
-     * When the chunk's silence was last put down to something else than its own death.
+     * Returns when maintenance or a mass failure last postponed declaring the chunk LOST.
      *
-     * @return ms of the clock without pauses, to a second; 0: never.
+     * @return active time, rounded down to a second, or 0 if never.
      */
     public long excusedAtMs(final int row) {
         return Integer.toUnsignedLong(buffer.getInt(offset(row) + EXCUSED_AT)) * MS_PER_SECOND;
@@ -259,7 +261,7 @@ public final class ChunkTable extends RowTable {
         buffer.putInt(offset(row) + EXCUSED_AT, (int) (value / MS_PER_SECOND));
     }
 
-    /** Time of the last keepalive: milliseconds of the log's clock; 0: none yet. */
+    /** Returns the log time of the last keepalive, or 0 if there has been none. */
     public long lastKeepAliveMs(final int row) {
         return buffer.getLong(offset(row) + LAST_KEEPALIVE);
     }
@@ -275,19 +277,19 @@ public final class ChunkTable extends RowTable {
         buffer.putLong(offset + ACKED_POSITION, position);
     }
 
-    /** The silence of a chunk that was never heard from counts from here. */
+    /** Starts the timeout of a chunk that has not sent a keepalive yet. */
     public void awaitedFrom(final int row, final long activeMs) {
         buffer.putLong(offset(row) + ALIVE_AT, activeMs);
     }
 
-    /** As {@link #alive}, where the keepalive is no entry of the log. */
+    /** Updates the last-seen times like {@link #alive}, for a keepalive that has no log entry. */
     public void heard(final int row, final long timestampMs, final long activeMs) {
         final int offset = offset(row);
         buffer.putLong(offset + LAST_KEEPALIVE, timestampMs);
         buffer.putLong(offset + ALIVE_AT, activeMs);
     }
 
-    /** Moves the times of all keepalives along with the log's clock. */
+    /** Shifts the times of all last keepalives after the log's clock was stepped. */
     public void moveKeepAlives(final long byMs) {
         for (int row = 0; row < highWater(); row++) {
             if (lastKeepAliveMs(row) != 0) {
@@ -296,7 +298,7 @@ public final class ChunkTable extends RowTable {
         }
     }
 
-    /** Whether a chunk speaks, or may be about to: it has just registered. */
+    /** Returns whether the chunk is responsive or newly registered, rather than DISCONNECTED or LOST. */
     public boolean isPresent(final int row) {
         return health(row) < Health.DISCONNECTED.value();
     }
@@ -309,16 +311,12 @@ public final class ChunkTable extends RowTable {
         return health(row) == Health.HEALTHY.value();
     }
 
-    /**
-     * Position of the newest keepalive that was acknowledged: no fence can be newer.
-     *
-     * @return log position; 0: none.
-     */
+    /** Returns the log position of the last logged keepalive, or 0 if none. No valid fence can be higher. */
     public long ackedPosition(final int row) {
         return buffer.getLong(offset(row) + ACKED_POSITION);
     }
 
-    /** What the software of a chunk can do: bits. */
+    /** Returns the capability bits of the chunk's daemon. */
     public long capabilities(final int row) {
         return buffer.getLong(offset(row) + CAPABILITIES);
     }
@@ -377,7 +375,10 @@ public final class ChunkTable extends RowTable {
                 && buffer.getLong(offset + WRITE_BANDWIDTH) == writeBytesPerSecond;
     }
 
-    /** Whether a chunk told the same of its commands before, and was given none since. */
+    /**
+     * Returns whether these running counts equal the stored ones, and no reposition has been assigned to the chunk
+     * since.
+     */
     public boolean ran(final int row, final int recovers, final int migrates, final int sinks, final int elevates) {
         final int offset = offset(row) + RUNNING;
         return buffer.getShort(offset) == (short) recovers
@@ -396,10 +397,7 @@ public final class ChunkTable extends RowTable {
         buffer.putInt(offset(row) + GIVEN, 0);
     }
 
-    /**
-     * Commands that a chunk runs as far as is known: what its last keepalive said, of every kind, and the repositions that it was
-     * given since.
-     */
+    /** Estimates the chunk's running commands: all kinds in its last keepalive, plus the repositions assigned since. */
     public int runningCommands(final int row) {
         final int offset = offset(row) + RUNNING;
         return (buffer.getShort(offset) & 0xFFFF)
@@ -409,24 +407,24 @@ public final class ChunkTable extends RowTable {
                 + buffer.getInt(offset(row) + GIVEN);
     }
 
-    /** By its last keepalive. */
+    /** Returns the running sinks reported in the chunk's last keepalive. */
     public int runningSinks(final int row) {
         return buffer.getShort(offset(row) + RUNNING + 2 * Short.BYTES) & 0xFFFF;
     }
 
-    /** A chunk was made the source or the destination of a reposition. */
+    /** Counts a reposition assigned to the chunk as source or destination since its last keepalive. */
     public void commandGiven(final int row) {
         final int offset = offset(row) + GIVEN;
         buffer.putInt(offset, buffer.getInt(offset) + 1);
     }
 
-    /** A reposition that was given since the last keepalive, if any was, never began. */
+    /** Undoes {@link #commandGiven} for a reposition that never started. The count does not go below zero. */
     public void commandTakenBack(final int row) {
         final int offset = offset(row) + GIVEN;
         buffer.putInt(offset, Math.max(0, buffer.getInt(offset) - 1));
     }
 
-    /** Slots that repositions hold there, as source or destination. */
+    /** Returns the slots that repositions hold on the chunk, as source or destination. */
     public int slots(final int row) {
         return slots.getInt(row * Integer.BYTES);
     }
@@ -451,46 +449,47 @@ public final class ChunkTable extends RowTable {
         buffer.putInt(offset(row) + PREVIOUS_ON_NODE, previous + 1);
     }
 
-    /** Segments that extent managers reported there, reposition destinations included. */
+    /** Returns the number of segments reported on the chunk, including incoming copies. */
     public long segments(final int row) {
         return buffer.getLong(offset(row) + SEGMENTS);
     }
 
-    /** The same for one tier. */
+    /** Returns the number of segments reported on one tier, including incoming copies. */
     public long segments(final int row, final int tier) {
         final long there = onPerformance.getLong(row * Long.BYTES);
         return tier == SpaceClass.PERFORMANCE ? there : segments(row) - there;
     }
 
-    /** Changes the number of segments. */
     public void addSegments(final int row, final int tier, final long delta) {
         buffer.putLong(offset(row) + SEGMENTS, segments(row) + delta);
         deriveSegments(row, tier, delta);
     }
 
-    /** Counts segments of rows that were loaded, and are part of {@link #segments(int)} already. */
+    /**
+     * Updates only the derived per-tier count, for segments already included in {@link #segments(int)}, as after
+     * loading a snapshot.
+     */
     public void deriveSegments(final int row, final int tier, final long delta) {
         if (tier == SpaceClass.PERFORMANCE) {
             onPerformance.putLong(row * Long.BYTES, onPerformance.getLong(row * Long.BYTES) + delta);
         }
     }
 
-    /** Rows of reports that name the chunk. */
+    /** Returns the number of reported space rows that refer to the chunk. */
     public int spaceRows(final int row) {
         return buffer.getInt(offset(row) + SPACE_ROWS);
     }
 
-    /** Changes the number of space rows. */
     public void addSpaceRows(final int row, final int delta) {
         buffer.putInt(offset(row) + SPACE_ROWS, spaceRows(row) + delta);
     }
 
-    /** {@return which process may keep a chunk alive; 0: any} */
+    /** {@return the {@code Claim} that determines which process may send the chunk's keepalives; 0 for any} */
     public int claim(final int row) {
         return buffer.getShort(offset(row) + CLAIM) & 0xFFFF;
     }
 
-    /** Notes which process may keep a chunk alive. */
+    /** Sets which process may send the chunk's keepalives. */
     public void claim(final int row, final int claim) {
         buffer.putShort(offset(row) + CLAIM, (short) claim);
     }

@@ -1,25 +1,26 @@
 package io.stowage.engine.state;
 
 /**
- * Which process may keep a chunk alive. A keepalive names no address, so it vouches for the registered one only if it comes from the process that registered it.
+ * Encodes which process may send a chunk's keepalives. A keepalive carries no address, so it confirms the registered
+ * address only if it comes from the process that registered it.
  *
- * <p>A chunk's row has 16 bits for this: a fingerprint of the incarnation, or one of the two constants.
+ * <p>A claim has 16 bits: a fingerprint of that process's incarnation, or one of the two constants.
  */
 public final class Claim {
-    /** Any process: no daemon that keeps the id on its disk has registered the chunk. */
+    /** Any process is accepted, because no daemon that stores the ID on its disk has registered the chunk. */
     public static final int ANYBODY = 0;
 
-    /** None before it has registered: the disk carries the id, and may be elsewhere by now. */
+    /** No process is accepted until one registers, because the disk stores its ID and may have moved. */
     public static final int NOBODY = 0xFFFF;
 
     private Claim() {}
 
-    /** {@return the claim of the process of an incarnation} */
+    /** {@return the claim for the process with this incarnation} */
     public static int of(final long incarnation) {
         return 1 + Math.floorMod(incarnation, NOBODY - 1);
     }
 
-    /** {@return whether a keepalive of an incarnation counts} */
+    /** {@return whether the claim accepts a keepalive with this incarnation} */
     public static boolean admits(final int claim, final long incarnation) {
         return claim == ANYBODY || claim == of(incarnation);
     }

@@ -30,10 +30,10 @@ import io.stowage.engine.table.TableMemory;
  * All times are milliseconds of the log's clock, all sums bytes.
  */
 public final class ClusterTable extends RowTable {
-    /** By which the state of the generator grows with each draw. */
+    /** The increment of the random generator's state per draw. */
     private static final long STEP = 0xA0761D6478BD642FL;
 
-    /** By what a state differs from the other factor of its number. */
+    /** The wyrand constant that is XORed with the state to get the second factor. */
     private static final long OTHER_FACTOR = 0xE7037ED1A0B428DBL;
 
     private static final int CLUSTER_HIGH = 0;
@@ -75,7 +75,7 @@ public final class ClusterTable extends RowTable {
     private static final int STABLE_VERSION = RESTORED_AT + Long.BYTES;
     private static final int RESTORE_WAIT = STABLE_VERSION + Long.BYTES;
 
-    /** A reposition counts as one of so many in the mean. */
+    /** Each reposition has a weight of one over this in the moving average of durations. */
     private static final int MEAN_OF = 16;
 
     private static final int[] ROW_LENGTHS = {
@@ -84,7 +84,6 @@ public final class ClusterTable extends RowTable {
 
     private final int row;
 
-    /** Takes the memory. */
     public ClusterTable(final TableMemory memory) {
         super(memory, "cluster", ROW_LENGTHS, 1);
         row = offset(take());
@@ -94,42 +93,32 @@ public final class ClusterTable extends RowTable {
         buffer.putInt(row + NEXT_DOMAIN_ID, 1);
     }
 
-    /** Numbers of chunks that are kept as they change. */
+    /** The incrementally maintained counts of chunks by state. */
     public enum Count {
-        /** Ready for new segments. */
+        /** Chunks whose state allows new segments. */
         ELIGIBLE,
         /** HEALTHY or WARNING. */
         HEALTHY,
-        /** DISCONNECTED. */
         DISCONNECTED,
-        /** LOST. */
         LOST,
         /** Isolated for whatever reason. */
         ISOLATED,
-        /** REMOVING. */
         REMOVING
     }
 
-    /**
-     * By which rules the log is decided now; see {@link RulesLevel}.
-     *
-     * @return level, from 1.
-     */
+    /** Returns the current feature level, from 1; see {@link RulesLevel}. */
     public int level() {
         return buffer.getInt(row + LEVEL) + 1;
     }
 
-    /**
-     * Changes the level.
-     *
-     * @param level of {@link RulesLevel}.
-     */
+    /** Sets the feature level to a {@link RulesLevel} constant. */
     public void level(final int level) {
         buffer.putInt(row + LEVEL, level - 1);
     }
 
     /**
-     * Numbers a reposition that takes slots. No number is given twice, even where the state is lost, or taken from a backup: none is below the time.
+     * Assigns the next reposition number. It is at least the timestamp, so that numbers are not reused even after the
+     * state is lost or restored.
      */
     public long nextReposition(final long timestampMs) {
         final long next = Math.max(buffer.getLong(row + REPOSITIONS) + 1, timestampMs);
@@ -137,30 +126,33 @@ public final class ClusterTable extends RowTable {
         return next;
     }
 
-    /** {@return number of the next change of a quota: above every one before} */
+    /** Assigns the next quota change number, which is higher than all earlier ones. */
     public long nextQuotaChange() {
         final long next = buffer.getLong(row + QUOTA_CHANGES) + 1;
         buffer.putLong(row + QUOTA_CHANGES, next);
         return next;
     }
 
-    /** Notes how many nodes have a poor network, and are not isolated: for they are too many, or behind the uplinks of their racks. */
+    /**
+     * Stores the numbers of nodes with a degraded network that are not isolated, either because there are too many or
+     * because their rack's uplink is at fault.
+     */
     public void poorNetwork(final int tooMany, final int behindUplinks) {
         buffer.putInt(row + POOR_NODES, tooMany);
         buffer.putInt(row + POOR_NODES + Integer.BYTES, behindUplinks);
     }
 
-    /** {@return nodes with a poor network that are too many to be isolated} */
+    /** {@return the number of nodes with a degraded network that are not isolated because there are too many} */
     public int nodesOfPoorNetwork() {
         return buffer.getInt(row + POOR_NODES);
     }
 
-    /** {@return nodes behind poor uplinks} */
+    /** {@return the number of nodes behind degraded rack uplinks} */
     public int nodesBehindUplinks() {
         return buffer.getInt(row + POOR_NODES + Integer.BYTES);
     }
 
-    /** Gives the cluster its identity. */
+    /** Sets the cluster's ID and random seed. */
     public void start(final long clusterHigh, final long clusterLow, final long seed) {
         buffer.putLong(row + CLUSTER_HIGH, clusterHigh);
         buffer.putLong(row + CLUSTER_LOW, clusterLow);
@@ -168,32 +160,32 @@ public final class ClusterTable extends RowTable {
         buffer.putInt(row + STARTED, 1);
     }
 
-    /** Whether it has an identity: true after {@link #start}. */
+    /** Returns whether {@link #start} has set the cluster's ID. */
     public boolean isStarted() {
         return buffer.getInt(row + STARTED) != 0;
     }
 
-    /**
-     * The state starts afresh: ids below the given one belong to chunks that the cluster had.
-     *
-     * @param chunkId id of the first chunk that is new.
-     */
+    /** Sets the first ID for new chunks. Lower IDs belong to chunks from before the state was reset or restored. */
     public void newChunkIdsFrom(final int chunkId) {
         buffer.putInt(row + FIRST_NEW_CHUNK, chunkId);
         buffer.putInt(row + NEXT_CHUNK_ID, chunkId);
     }
 
     /**
-     * The state is an older copy: the ids that it would give next may have been given since.
+     * Skips chunk IDs that may have been assigned since the restored backup was taken.
      *
-     * @param chunkId from which on none was given, by the host's clock. Where this state is beyond it, that clock is behind, and as many ids are left out as there can be chunks.
+     * @param chunkId the first ID that is certainly unused, derived from the server's clock. If the state is already
+     *     past it, that clock is behind, and the maximum number of chunks is skipped instead.
      */
     public void raiseChunkIds(final int chunkId) {
         final int next = buffer.getInt(row + NEXT_CHUNK_ID);
         newChunkIdsFrom(Integer.compareUnsigned(chunkId, next) > 0 ? chunkId : next + Limits.MAX_CHUNKS);
     }
 
-    /** What was last heard at this time or before is from a copy of the state; 0: it was never restored. */
+    /**
+     * Returns the log time of the last restore, or 0 if there was none. Anything last seen at or before it comes from
+     * the backup.
+     */
     public long restoredAtMs() {
         return buffer.getLong(row + RESTORED_AT);
     }
@@ -210,68 +202,69 @@ public final class ClusterTable extends RowTable {
         buffer.putLong(row + RESTORE_WAIT, value);
     }
 
-    /** Moves the time of the restore along with the log's clock. */
+    /** Shifts the restore time after the log's clock was stepped. */
     public void moveRestore(final long byMs) {
         moveTime(RESTORED_AT, byMs);
     }
 
-    /** Whether an id may be that of a chunk from before the state was started afresh: true if this state has never given it. */
+    /** Returns whether the ID may belong to a chunk from before the state was reset or restored. */
     public boolean isFromBefore(final int chunkId) {
         return chunkId != 0 && Integer.compareUnsigned(chunkId, buffer.getInt(row + FIRST_NEW_CHUNK)) < 0;
     }
 
-    /** Extent managers that owe a report since the state was started afresh: how many; 0: space may be promised. */
+    /**
+     * Returns how many extent managers must still report after {@code StartAfresh}. Reservations are refused until this
+     * is 0.
+     */
     public int reportsOwed() {
         return buffer.getInt(row + REPORTS_OWED);
     }
 
-    /** One more or one fewer extent manager owes a report. */
     public void addReportsOwed(final int delta) {
         buffer.putInt(row + REPORTS_OWED, reportsOwed() + delta);
     }
 
-    /** High half of the cluster's UUID: 64 bits. */
+    /** Returns the high 64 bits of the cluster's UUID. */
     public long clusterHigh() {
         return buffer.getLong(row + CLUSTER_HIGH);
     }
 
-    /** Low half of the cluster's UUID: 64 bits. */
+    /** Returns the low 64 bits of the cluster's UUID. */
     public long clusterLow() {
         return buffer.getLong(row + CLUSTER_LOW);
     }
 
-    /** Raised at every change of the topology. */
+    /** Returns a counter that increases with every topology change. */
     public long topologyVersion() {
         return buffer.getLong(row + TOPOLOGY_VERSION);
     }
 
-    /** Raised at every change of the set of nodes. */
+    /** Returns a counter that increases when a node is added, removed, renamed or given a new address. */
     public long nodeMapVersion() {
         return buffer.getLong(row + NODE_MAP_VERSION);
     }
 
-    /** Raises the topology version. */
+    /** Increments the topology version and records the time of the change. */
     public void raiseTopologyVersion(final long timestampMs) {
         buffer.putLong(row + TOPOLOGY_VERSION, topologyVersion() + 1);
         buffer.putLong(row + TOPOLOGY_CHANGED_AT, timestampMs);
     }
 
-    /** Raises the node map version. */
     public void raiseNodeMapVersion() {
         buffer.putLong(row + NODE_MAP_VERSION, nodeMapVersion() + 1);
     }
 
-    /** When the topology changed last, milliseconds. */
+    /** Returns the log time of the last topology change. */
     public long topologyChangedAtMs() {
         return buffer.getLong(row + TOPOLOGY_CHANGED_AT);
     }
 
-    /** Whether the topology has been unchanged for {@code TOPOLOGY_STABLE_MS}. */
+    /** Returns whether the topology has been unchanged for {@code TOPOLOGY_STABLE_MS}. */
     public boolean isTopologyStable(final long timestampMs, final ConfigTable config) {
         return timestampMs - topologyChangedAtMs() >= config.value(Setting.TOPOLOGY_STABLE_MS);
     }
 
-    /** The topology version that was announced as stable; 0: none. */
+    /** Returns the topology version that was announced as stable, or 0 if none. */
     public long announcedStableVersion() {
         return buffer.getLong(row + STABLE_VERSION);
     }
@@ -281,43 +274,32 @@ public final class ClusterTable extends RowTable {
     }
 
     /**
-     * How long Stowage itself was paused, over all pauses: nobody is blamed for that time.
-     *
-     * @return milliseconds.
+     * Returns the total of Stowage's own pauses and clock steps. Log time minus this is <i>active time</i>, which
+     * timeouts use.
      */
     public long pausedMs() {
         return buffer.getLong(row + PAUSED_MS);
     }
 
-    /** Adds a pause. */
     public void addPause(final long durationMs) {
         buffer.putLong(row + PAUSED_MS, pausedMs() + durationMs);
     }
 
-    /** Time of the last tick: milliseconds; 0: none yet. */
+    /** Returns the log time of the last tick, or 0 if there has been none. */
     public long lastTickAtMs() {
         return buffer.getLong(row + LAST_TICK_AT);
     }
 
-    /** Notes a tick. */
     public void lastTickAtMs(final long timestampMs) {
         buffer.putLong(row + LAST_TICK_AT, timestampMs);
     }
 
-    /**
-     * Moves the time of the last tick along with the log's clock.
-     *
-     * @param byMs what that was set forward, or back.
-     */
+    /** Shifts the time of the last tick after the log's clock was stepped by {@code byMs}. */
     public void moveLastTick(final long byMs) {
         moveTime(LAST_TICK_AT, byMs);
     }
 
-    /**
-     * Moves the time of the topology's last change along with the log's clock.
-     *
-     * @param byMs what that was set forward, or back.
-     */
+    /** Shifts the time of the last topology change after the log's clock was stepped by {@code byMs}. */
     public void moveTopologyChange(final long byMs) {
         moveTime(TOPOLOGY_CHANGED_AT, byMs);
     }
@@ -329,31 +311,28 @@ public final class ClusterTable extends RowTable {
         }
     }
 
-    /** Where the generator stands, to take draws back that came to nothing. */
+    /** Returns the random generator's state, so that {@link #undraw} can restore it if the draws go unused. */
     public long drawn() {
         return buffer.getLong(row + CHOICE_STATE);
     }
 
-    /**
-     * Takes draws back.
-     *
-     * @param state of {@link #drawn()} before them.
-     */
+    /** Sets the random generator to a state returned by {@link #drawn()}. */
     public void undraw(final long state) {
         buffer.putLong(row + CHOICE_STATE, state);
     }
 
     /**
-     * Draws a number from the generator that is part of the state: wyrand (Wang Yi, of wyhash, 2019), the halves of one
-     * product. It passes BigCrush and PractRand, and takes half as long as what multiplies twice in a row.
-     *
-     * @return 64 well mixed bits.
+     * Returns 64 random bits from the generator stored in the state. The algorithm is wyrand (Wang Yi, 2019), which
+     * passes BigCrush and PractRand, and takes half as long as generators with two successive multiplications.
      */
     public long draw() {
         return drawn(drawMany(1), 0);
     }
 
-    /** Draws several numbers, so that the state is written once for all of them: what {@link #drawn} gives them by. */
+    /**
+     * Advances the generator by {@code count} draws with one write. Returns its previous state, from which
+     * {@link #drawn(long, int)} computes the values.
+     */
     public long drawMany(final int count) {
         final long state = buffer.getLong(row + CHOICE_STATE);
         buffer.putLong(row + CHOICE_STATE, state + count * STEP);
@@ -361,11 +340,10 @@ public final class ClusterTable extends RowTable {
     }
 
     /**
-     * One of several numbers: the same as {@link #draw} would have given in its place.
+     * Returns the 64 bits that draw number {@code i} after a generator state yields, as {@link #draw} would.
      *
-     * @param state of {@link #drawMany}.
-     * @param i     from 0 to the count, exclusive.
-     * @return 64 well mixed bits.
+     * @param state a result of {@link #drawMany}.
+     * @param i the index of the draw, from 0.
      */
     public static long drawn(final long state, final int i) {
         final long own = state + (i + 1) * STEP;
@@ -373,21 +351,23 @@ public final class ClusterTable extends RowTable {
         return own * other ^ Math.unsignedMultiplyHigh(own, other);
     }
 
-    /** Takes the next chunk id: id, never given before. */
+    /** Assigns the next chunk ID. IDs are not reused. */
     public int nextChunkId() {
         return next(NEXT_CHUNK_ID);
     }
 
     /**
-     * Whether this state has given an id to a chunk.
-     *
-     * @return false for one that it was given by a later state, or by one from before this began afresh.
+     * Returns whether this state assigned the chunk ID. False for IDs from before a reset or restore, and for those
+     * assigned by a later state.
      */
     public boolean hasGivenChunkId(final int chunkId) {
         return !isFromBefore(chunkId) && Integer.compareUnsigned(chunkId, buffer.getInt(row + NEXT_CHUNK_ID)) < 0;
     }
 
-    /** Notes the id of a chunk that is removed: after a restore or a start afresh, nothing else tells it from that of a chunk which is yet to come back. */
+    /**
+     * Records a removed chunk's ID. After a reset or restore, nothing else distinguishes it from a chunk that has yet
+     * to register again.
+     */
     public void chunkRemoved(final int chunkId) {
         if (level() >= RulesLevel.V0_3) {
             final long removals = buffer.getLong(row + REMOVALS);
@@ -397,10 +377,8 @@ public final class ClusterTable extends RowTable {
     }
 
     /**
-     * Whether an id that no chunk has is that of a removed one.
-     *
-     * @param chunkId not 0.
-     * @return true if this state has given it, or has removed it not long ago.
+     * Returns whether an unregistered, non-zero ID belongs to a removed chunk: this state assigned it, or it is among
+     * the latest removals.
      */
     public boolean isRemovedChunkId(final int chunkId) {
         for (int i = 0; i < KEPT_REMOVED_IDS; i++) {
@@ -411,42 +389,42 @@ public final class ClusterTable extends RowTable {
         return hasGivenChunkId(chunkId);
     }
 
-    /** {@return the next chunk id, which is not taken by this} */
+    /** {@return the next chunk ID, without assigning it} */
     public int peekChunkId() {
         return buffer.getInt(row + NEXT_CHUNK_ID);
     }
 
-    /** Takes the next node id: id, never given before. */
+    /** Assigns the next node ID. IDs are not reused. */
     public int nextNodeId() {
         return next(NEXT_NODE_ID);
     }
 
-    /** Takes the next pool id: id, never given before. */
+    /** Assigns the next pool ID. IDs are not reused. */
     public int nextPoolId() {
         return next(NEXT_POOL_ID);
     }
 
-    /** Takes the next domain id: id, never given before. */
+    /** Assigns the next domain ID. IDs are not reused. */
     public int nextDomainId() {
         return next(NEXT_DOMAIN_ID);
     }
 
-    /** Capabilities that every registered chunk has and nobody holds back: bits. */
+    /** Returns the enabled capability bits of chunks. */
     public long enabledCapabilities() {
         return buffer.getLong(row + ENABLED_CAPABILITIES);
     }
 
-    /** Enables capabilities, of chunks or of extent managers. */
+    /** Sets the enabled capability bits of chunks or of extent managers. */
     public void enable(final long bits, final boolean ofExtentManagers) {
         buffer.putLong(row + (ofExtentManagers ? EM_CAPABILITIES : ENABLED_CAPABILITIES), bits);
     }
 
-    /** {@return capabilities of extent managers that are enabled} */
+    /** {@return the enabled capability bits of extent managers} */
     public long enabledEmCapabilities() {
         return buffer.getLong(row + EM_CAPABILITIES);
     }
 
-    /** Capabilities that an operator holds back: bits. */
+    /** Returns the capability bits that an operator prevents from being enabled. */
     public long heldCapabilities(final boolean ofExtentManagers) {
         return buffer.getLong(row + (ofExtentManagers ? HELD_EM_CAPABILITIES : HELD_CAPABILITIES));
     }
@@ -455,51 +433,43 @@ public final class ClusterTable extends RowTable {
         buffer.putLong(row + (ofExtentManagers ? HELD_EM_CAPABILITIES : HELD_CAPABILITIES), bits);
     }
 
-    /** A reposition ended that took so long. */
+    /** Adds a finished reposition's duration to the moving average. */
     public void repositionTook(final long ms) {
         final long mean = buffer.getLong(row + REPOSITION_MS);
         buffer.putLong(row + REPOSITION_MS, mean == 0 ? ms * MEAN_OF : mean - mean / MEAN_OF + ms);
     }
 
-    /** {@return how long a reposition takes, milliseconds; 0: none has ended yet} */
+    /** {@return the moving average of reposition durations, or 0 if none has ended yet} */
     public long repositionMs() {
         return buffer.getLong(row + REPOSITION_MS) / MEAN_OF;
     }
 
-    /** Nodes that the licence allows: count; 0: without limit. */
+    /** Returns the licence's node limit, or 0 if unlimited. */
     public int licensedNodes() {
         return buffer.getInt(row + LICENCE_NODES);
     }
 
-    /** Chunks that the licence allows: count; 0: without limit. */
+    /** Returns the licence's chunk limit, or 0 if unlimited. */
     public int licensedChunks() {
         return buffer.getInt(row + LICENCE_CHUNKS);
     }
 
-    /** Raw capacity that the licence allows: bytes; 0: without limit. */
+    /** Returns the licence's raw capacity limit, or 0 if unlimited. */
     public long licensedRawBytes() {
         return buffer.getLong(row + LICENCE_RAW_BYTES);
     }
 
-    /** When the licence ends: milliseconds; 0: never. */
+    /** Returns the licence's expiry time, or 0 if it never expires. */
     public long licenceExpiryMs() {
         return buffer.getLong(row + LICENCE_EXPIRY);
     }
 
-    /** Whether the licence has ended: true after its expiry. */
     public boolean isLicenceExpired(final long timestampMs) {
         final long expiryMs = licenceExpiryMs();
         return expiryMs != 0 && timestampMs > expiryMs;
     }
 
-    /**
-     * Takes over a licence.
-     *
-     * @param maxNodes    nodes; 0: without limit.
-     * @param maxChunks   chunks; 0: without limit.
-     * @param maxRawBytes bytes; 0: without limit.
-     * @param expiryMs    milliseconds; 0: never.
-     */
+    /** Stores the licence. For each value, 0 means no limit. */
     public void licence(final int maxNodes, final int maxChunks, final long maxRawBytes, final long expiryMs) {
         buffer.putInt(row + LICENCE_NODES, maxNodes);
         buffer.putInt(row + LICENCE_CHUNKS, maxChunks);
@@ -507,58 +477,39 @@ public final class ClusterTable extends RowTable {
         buffer.putLong(row + LICENCE_EXPIRY, expiryMs);
     }
 
-    /** Raw capacity registered, bytes. */
+    /** Returns the total raw capacity of the registered chunks. */
     public long usedRawBytes() {
         return buffer.getLong(row + USED_RAW_BYTES);
     }
 
-    /**
-     * Changes the raw capacity registered.
-     *
-     * @param delta bytes.
-     */
     public void addUsedRawBytes(final long delta) {
         buffer.putLong(row + USED_RAW_BYTES, usedRawBytes() + delta);
     }
 
-    /** Valid capacity of a tier over all chunks, bytes. */
+    /** Returns a tier's valid capacity in bytes, summed over all chunks. */
     public long capacity(final int tier) {
         return buffer.getLong(row + CAPACITY + tier * Long.BYTES);
     }
 
-    /**
-     * Changes the sum of capacities.
-     *
-     * @param delta bytes.
-     */
     public void addCapacity(final int tier, final long delta) {
         buffer.putLong(row + CAPACITY + tier * Long.BYTES, capacity(tier) + delta);
     }
 
-    /** Allocated bytes of a tier over all chunks, bytes. */
+    /** Returns a tier's allocated bytes, summed over all chunks. */
     public long allocated(final int tier) {
         return buffer.getLong(row + ALLOCATED + tier * Long.BYTES);
     }
 
-    /**
-     * Changes the sum of allocated bytes.
-     *
-     * @param delta bytes.
-     */
     public void addAllocated(final int tier, final long delta) {
         buffer.putLong(row + ALLOCATED + tier * Long.BYTES, allocated(tier) + delta);
     }
 
-    /** A number of chunks. */
+    /** Returns the number of chunks in a state. */
     public int count(final Count count) {
         return buffer.getInt(row + COUNTS + count.ordinal() * Integer.BYTES);
     }
 
-    /**
-     * Changes a number of chunks.
-     *
-     * @param delta 1 or -1.
-     */
+    /** Adds {@code delta} to the number of chunks in a state. */
     public void add(final Count count, final int delta) {
         buffer.putInt(row + COUNTS + count.ordinal() * Integer.BYTES, count(count) + delta);
     }

@@ -6,14 +6,15 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * What each chunk tells of its disk and link, and its health score. A row has the number of its chunk's row, and is there once something was told.
+ * Stores each chunk's reported disk and link measurements, and its health score. Rows match those of the chunk table,
+ * and are created on first write.
  *
  * <pre>
  *   0 name of the disk      16 4 bytes a field, in the order of the enum
  * </pre>
  */
 public final class DiskTable extends RowTable {
-    /** The score of a chunk that is well. */
+    /** The health score of a disk without faults. */
     public static final int SOUND = 100;
 
     /** The highest {@link #urgency}. */
@@ -26,13 +27,19 @@ public final class DiskTable extends RowTable {
 
     private static final int STRIDE = lengthOf(Field.values().length);
 
-    /** The table came with the third level of the rules, and the fields after {@link Field#PENALTY} with the fourth. */
+    /**
+     * Row length by feature level. The table was added at level 3, and the fields after {@link Field#PENALTY} at level
+     * 4.
+     */
     private static final int[] ROW_LENGTHS = {0, 0, lengthOf(Field.PENALTY.ordinal() + 1), STRIDE};
 
-    /** Derived: while there are none, nobody reads a row to learn a score. */
+    /** The derived number of chunks with a lowered score. While it is 0, {@link #score} reads no row. */
     private int ailingCount;
 
-    /** Up to {@link #WEAR_PERCENT} as in a keepalive. Zero means that nothing was told, and that all is well. */
+    /**
+     * The fields of a row. Those up to {@link #WEAR_PERCENT} are copied from keepalives. Zero means not reported, or no
+     * fault.
+     */
     public enum Field {
         LATENCY_MICROS,
         MODEL,
@@ -43,41 +50,46 @@ public final class DiskTable extends RowTable {
         WARNINGS,
         SPARE_USED_PERCENT,
         WEAR_PERCENT,
-        /** Whether anything was told. */
+        /** Whether the daemon reports any measurement. */
         IS_TOLD,
-        /** Whether the latency or the temperature has changed in this period. */
+        /** Whether the measurements have already been updated in this period. */
         HAS_CHANGED,
-        /** Periods for which its newest media error still counts. */
+        /** The remaining periods for which the latest media or I/O error counts. */
         ERROR_PERIODS,
         PEERS_LATENCY_MICROS,
-        /** Periods in a row in which something was wrong. */
+        /** Consecutive periods with a fault. */
         BAD_PERIODS,
-        /** Periods in a row in which it was hardly usable. */
+        /** Consecutive periods in which the disk was severely slow. */
         SEVERE_PERIODS,
-        /** Good periods since the last bad one, while that matters. */
+        /** Good periods since the last bad one, counted while the disk is degraded or recently recovered. */
         GOOD_PERIODS,
-        /** How often it has recovered lately. */
+        /** The number of recent recoveries. Each doubles the good time needed for the next. */
         RECOVERIES,
-        /** Code of the schema's Ailment. */
+        /** The disk's fault, as an {@code Ailment} code. */
         AILMENT,
-        /** What its ailment would take off the score, were there no budget. */
+        /** The score reduction that the fault calls for, before the budget is applied. */
         DESERVED_PENALTY,
-        /** What is taken off. */
+        /** The score reduction in effect. */
         PENALTY,
-        /** The newest {@link #PEERS_LATENCY_MICROS} that was known. */
+        /** The last non-zero {@link #PEERS_LATENCY_MICROS}. */
         LAST_PEERS_MICROS,
         /** Bits of {@link #WARNINGS} that count until a measurement refutes them. */
         UNREFUTED_WARNINGS,
-        /** If the last change of its media errors was one more: 1 + the {@link #ERROR_PERIODS} before that. */
+        /**
+         * If the media error count last rose by exactly one, the previous {@link #ERROR_PERIODS} plus 1; otherwise 0.
+         */
         PERIODS_BEFORE_ERROR
     }
 
-    /** Takes the memory for so many chunks. */
+    /** Allocates the table for up to {@code capacity} chunks. */
     public DiskTable(final TableMemory memory, final int capacity) {
         super(memory, "disks", ROW_LENGTHS, capacity);
     }
 
-    /** From 0 to {@link #SOUND}: the share of its capacity by which a chunk is weighed, percent. */
+    /**
+     * Returns the health score, from 0 to {@link #SOUND}: the percentage of the chunk's capacity that counts in
+     * placement.
+     */
     public int score(final int chunk) {
         return ailingCount == 0 ? SOUND : SOUND - get(chunk, Field.PENALTY);
     }
@@ -86,7 +98,10 @@ public final class DiskTable extends RowTable {
         return score(chunk) != SOUND;
     }
 
-    /** The order in which chunks with the score 0 are emptied, the highest first: failing with recent errors, failing, slow. */
+    /**
+     * Returns the priority for emptying a chunk with score 0: 2 if failing with recent errors, 1 if failing, or 0 if
+     * only slow.
+     */
     public int urgency(final int chunk) {
         if (get(chunk, Field.AILMENT) != Ailment.FAILING.value()) {
             return 0;
@@ -94,18 +109,20 @@ public final class DiskTable extends RowTable {
         return get(chunk, Field.ERROR_PERIODS) > 0 ? MOST_URGENT : 1;
     }
 
-    /** {@link Setting#DISK_HEALTH_SHARE_PPM} of so many chunks: at least one, unless it is 0. */
+    /**
+     * Returns the {@link Setting#DISK_HEALTH_SHARE_PPM} share of a chunk count: at least 1, unless the setting is 0.
+     */
     public static long budget(final ConfigTable config, final int chunkCount) {
         final long ppm = config.value(Setting.DISK_HEALTH_SHARE_PPM);
         return ppm == 0 ? 0 : Math.max(1, ConfigTable.share(chunkCount, ppm));
     }
 
-    /** Whether any score is lowered. */
+    /** Returns whether any chunk's score is lowered. */
     public boolean isAnyAiling() {
         return ailingCount > 0;
     }
 
-    /** The capacity by which a chunk is drawn and compared, bytes. */
+    /** Returns a capacity scaled by the chunk's health score. */
     public long weighed(final int chunk, final long capacityBytes) {
         return isAiling(chunk) ? capacityBytes / SOUND * score(chunk) : capacityBytes;
     }
@@ -134,7 +151,7 @@ public final class DiskTable extends RowTable {
         buffer.putByte(offset(chunk) + index, value);
     }
 
-    /** A chunk goes. */
+    /** Clears the row of a removed chunk. */
     public void forget(final int chunk) {
         if (chunk < highWater()) {
             set(chunk, Field.PENALTY, 0);
@@ -142,14 +159,14 @@ public final class DiskTable extends RowTable {
         }
     }
 
-    /** Drops the rows of chunks that are gone, at the end. */
+    /** Drops trailing rows of removed chunks, so that at most {@code chunks} remain. */
     public void trimTo(final int chunks) {
         while (highWater() > chunks) {
             dropLast();
         }
     }
 
-    /** Rebuilds what is derived from the rows. */
+    /** Recounts the chunks with a lowered score. */
     public void rebuildIndex() {
         ailingCount = 0;
         for (int chunk = 0; chunk < highWater(); chunk++) {

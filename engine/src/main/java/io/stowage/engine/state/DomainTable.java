@@ -7,10 +7,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Zones, racks and bricks: made when the first node names them, forgotten with the last.
+ * Stores zones, racks and bricks. A domain is created with its first node and deleted with its last.
  *
  * <pre>
- *  0 id   4 level   8 parent row + 1 (0: the cluster)   12 nodes   16 children   24 name (64)
+ *  0 id   4 level   8 parent row + 1 (0: the cluster)   12 nodes   16 unused   24 name (64)
  * </pre>
  */
 public final class DomainTable extends RowTable {
@@ -34,11 +34,7 @@ public final class DomainTable extends RowTable {
     private final LongIndex byId;
     private final int[] countByLevel = new int[BRICK + 1];
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity domains at most.
-     */
+    /** Allocates the table for up to {@code capacity} domains. */
     public DomainTable(final TableMemory memory, final int capacity) {
         super(memory, "domains", STRIDE, capacity);
         byName = new LongIndex(memory, capacity);
@@ -60,7 +56,10 @@ public final class DomainTable extends RowTable {
         return NONE;
     }
 
-    /** A domain whose name differs in blanks and case alone; rather one that has them just around it. */
+    /**
+     * Returns a domain whose name differs only in spaces and letter case, or {@link #NONE}. One that differs only in
+     * surrounding spaces is preferred.
+     */
     public int findSimilar(final int level, final int parent, final DirectBuffer name, final int nameOffset) {
         int similar = NONE;
         for (int row = 0; row < highWater(); row++) {
@@ -77,17 +76,15 @@ public final class DomainTable extends RowTable {
         return similar;
     }
 
-    /** Whether a name without blanks around it is that of a domain, which may have some from before they were taken off. */
+    /**
+     * Returns whether the domain has this name, ignoring surrounding spaces, which names stored at feature level 1 may
+     * have.
+     */
     public boolean isCalled(final int row, final DirectBuffer name, final int nameOffset) {
         return Names.equalTrimmed(buffer, offset(row) + NAME, name, nameOffset);
     }
 
-    /**
-     * Finds a domain.
-     *
-     * @param level it must have.
-     * @return row, or {@link #NONE}.
-     */
+    /** Returns the row of the domain with this ID and level, or {@link #NONE}. */
     public int findById(final int level, final int id) {
         final int row = byId.find(id);
         return row == NONE || level(row) != level ? NONE : row;
@@ -122,7 +119,7 @@ public final class DomainTable extends RowTable {
         }
     }
 
-    /** Rebuilds what is derived from the rows. */
+    /** Rebuilds the indexes and counts from the rows. */
     public void rebuildIndex() {
         byName.clear();
         byId.clear();
@@ -136,37 +133,35 @@ public final class DomainTable extends RowTable {
         }
     }
 
-    /** Whether a row holds a domain: false for a free row. */
+    /** Returns whether the row holds a domain. */
     public boolean isUsed(final int row) {
         return nodes(row) != 0;
     }
 
-    /** Id of a domain. */
     public int id(final int row) {
         return buffer.getInt(offset(row) + ID);
     }
 
-    /** Level of a domain: {@link #ZONE}, {@link #RACK} or {@link #BRICK}. */
+    /** Returns {@link #ZONE}, {@link #RACK} or {@link #BRICK}. */
     public int level(final int row) {
         return buffer.getInt(offset(row) + LEVEL);
     }
 
-    /** The domain around a domain: its row, or {@link #NONE} for a zone. */
+    /** Returns the row of the enclosing domain, or {@link #NONE} for a zone. */
     public int parent(final int row) {
         return buffer.getInt(offset(row) + PARENT) - 1;
     }
 
-    /** Nodes in a domain. */
+    /** Returns the number of nodes in the domain. */
     public int nodes(final int row) {
         return buffer.getInt(offset(row) + NODES);
     }
 
-    /** Domains of a level. */
+    /** Returns the number of domains of a level. */
     public int countOf(final int level) {
         return countByLevel[level];
     }
 
-    /** Writes a domain's name. */
     public void copyName(final int row, final MutableDirectBuffer target, final int offset) {
         target.putBytes(offset, buffer, offset(row) + NAME, Names.LENGTH);
     }

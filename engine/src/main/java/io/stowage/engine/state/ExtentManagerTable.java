@@ -6,20 +6,22 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Extent managers: incarnation, last report and the space versions with open reservations.
+ * Stores each extent manager's incarnation, last report, and space versions with open reservations.
  *
  * <pre>
  *    0 first space row + 1 (in a free row: the next free one + 1)         4 id: 0 in a free row
- *    8 space rows       12 owes a report u8 | its report is from before a restore u8
+ *    8 space rows       12 owes a report u8 | report predates a restore u8
  *   16 incarnation      24 last version                32 last seen, ms  40 capabilities
  *   48 reported bytes   56 pending bytes               64 newest session
- *   72 + slot * 48: version (0: free; negative: of an incarnation before), since ms, bytes, rx bytes, segments | rows, first reservation + 1
- *  from level 2 of the rules on: 456 first reposition + 1                       460 first quota + 1
- *  464 segments that it misses: at risk | one left | more left | waiting for a slot | for space | unrecoverable (level 3)       488 slots needed
- *  from level 3 on: 496 last seen, ms without Stowage's pauses                  504 number of its newest reposition that expired
- *  512 its {@link Mover} fields, 8 bytes each
+ *   72 + slot * 48: version (0: free; negative: of an earlier incarnation), since ms, bytes, rx bytes,
+ *                   segments | rows, first reservation + 1
+ *  from feature level 2 on:
+ *  456 first reposition + 1   460 first quota + 1   464 the {@link Missing} counts, 4 bytes each   488 slots needed
+ *  from level 3 on:
+ *  496 last seen, ms without Stowage's pauses       504 number of the newest expired reposition
+ *  512 the {@link Mover} fields, 8 bytes each
  *  from level 4 on:
- *  576 its {@link Safety} fields, 8 bytes each; then for each stop check its {@link Answer} fields, 8 bytes each
+ *  576 the {@link Safety} fields, 8 bytes each; then the {@link Answer} fields of each stop check, 8 bytes each
  * </pre>
  */
 public final class ExtentManagerTable extends RowTable {
@@ -60,17 +62,13 @@ public final class ExtentManagerTable extends RowTable {
 
     private final LongIndex byId;
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity extent managers at most.
-     */
+    /** Allocates the table for up to {@code capacity} extent managers. */
     public ExtentManagerTable(final TableMemory memory, final int capacity) {
         super(memory, "extentManagers", ROW_LENGTHS, capacity);
         byId = new LongIndex(memory, capacity);
     }
 
-    /** Finds an extent manager: its row, or {@link #NONE}. */
+    /** Returns the row of the extent manager with this ID, or {@link #NONE}. */
     public int findById(final int id) {
         return byId.find(id);
     }
@@ -87,7 +85,6 @@ public final class ExtentManagerTable extends RowTable {
         give(row);
     }
 
-    /** Rebuilds what is derived from the rows. */
     public void rebuildIndex() {
         byId.clear();
         for (int row = 0; row < highWater(); row++) {
@@ -97,65 +94,50 @@ public final class ExtentManagerTable extends RowTable {
         }
     }
 
-    /** Whether a row holds an extent manager: false for a free row. */
+    /** Returns whether the row holds an extent manager. */
     public boolean isUsed(final int row) {
         return incarnation(row) != 0 || owesReport(row);
     }
 
-    /** Id of an extent manager. */
     public int id(final int row) {
         return buffer.getInt(offset(row) + ID);
     }
 
-    /** First of its space rows, which are linked: row in the space row table, or {@link #NONE}. */
+    /** Returns the head of the extent manager's linked list in the space row table, or {@link #NONE}. */
     public int firstSpaceRow(final int row) {
         return buffer.getInt(offset(row) + FIRST_SPACE_ROW) - 1;
     }
 
-    /**
-     * Changes the head of the list of space rows.
-     *
-     * @param spaceRow row in the space row table, or {@link #NONE}.
-     */
     public void firstSpaceRow(final int row, final int spaceRow) {
         buffer.putInt(offset(row) + FIRST_SPACE_ROW, spaceRow + 1);
     }
 
-    /**
-     * First of its repositions that hold slots, the newest one; they are linked.
-     *
-     * @return row in the reposition table, or {@link #NONE}.
-     */
+    /** Returns the head of the extent manager's linked list in the reposition table, newest first, or {@link #NONE}. */
     public int firstReposition(final int row) {
         return buffer.getInt(offset(row) + FIRST_REPOSITION) - 1;
     }
 
-    /**
-     * Changes the head of the list of repositions.
-     *
-     * @param reposition row in the reposition table, or {@link #NONE}.
-     */
     public void firstReposition(final int row, final int reposition) {
         buffer.putInt(offset(row) + FIRST_REPOSITION, reposition + 1);
     }
 
-    /** Figures of what an extent manager misses, as it told. */
+    /** The counts of missing segments that an extent manager reports in its heartbeats. */
     public enum Missing {
-        /** Of extents that may lose no other segment. */
+        /** Missing segments of extents with no redundancy left. */
         AT_RISK,
-        /** Of extents that may lose one more. */
+        /** Missing segments of extents that can lose one more. */
         ONE_LEFT,
-        /** Of extents that may lose several more. */
+        /** Missing segments of extents that can lose several more. */
         MORE_LEFT,
-        /** Of all these waiting for a slot. */
+        /** Missing segments whose rebuild is waiting for a slot. */
         FOR_SLOT,
-        /** Of all these refused for another reason. */
+        /** Missing segments whose rebuild was refused for a reason other than slots. */
         FOR_SPACE,
-        /** With too few sources left to be rebuilt. */
+        /** Missing segments with too few sources left for a rebuild. From feature level 3 on. */
         UNRECOVERABLE
     }
 
-    /** Segments that an extent manager misses. */
+    /** Returns one of the extent manager's counts of missing segments. */
     public int missing(final int row, final Missing what) {
         return buffer.getInt(offset(row) + MISSING + what.ordinal() * Integer.BYTES);
     }
@@ -165,7 +147,7 @@ public final class ExtentManagerTable extends RowTable {
                 offset(row) + MISSING + what.ordinal() * Integer.BYTES, (int) Math.min(segments, Integer.MAX_VALUE));
     }
 
-    /** Slots that these take together. */
+    /** Returns the total slots needed to rebuild the extent manager's missing segments. */
     public long slotsNeeded(final int row) {
         return buffer.getLong(offset(row) + SLOTS_NEEDED);
     }
@@ -174,7 +156,7 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + SLOTS_NEEDED, slots);
     }
 
-    /** Time of its last command, by the clock without Stowage's own pauses. */
+    /** Returns the time of the extent manager's last command, in log time without Stowage's own pauses. */
     public long aliveAtMs(final int row) {
         return buffer.getLong(offset(row) + ALIVE_AT);
     }
@@ -183,7 +165,10 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + ALIVE_AT, activeMs);
     }
 
-    /** Number of the newest reposition whose slots were taken back because it was silent; 0: none. */
+    /**
+     * Returns the number of the newest reposition whose slots expired while the extent manager was unresponsive, or 0
+     * if none.
+     */
     public long expiredReposition(final int row) {
         return buffer.getLong(offset(row) + EXPIRED_REPOSITION);
     }
@@ -192,18 +177,18 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + EXPIRED_REPOSITION, number);
     }
 
-    /** An extent manager's part in moves. */
+    /** The fields that track an extent manager's participation in moves. */
     public enum Mover {
         TAKES_MOVES,
-        /** The plan of which it is getting its share, or has got it. */
+        /** The number of the plan whose moves it is receiving, or last received. */
         PLAN,
-        /** Its space row with which the next heartbeat goes on, + 1. */
+        /** The space row at which the next heartbeat continues, plus 1. */
         NEXT_ROW,
-        /** Its last move for balance found no slot, so it has enough to do. */
+        /** Whether its last balance move found no slot, so that it needs no more work. */
         IS_WAITING,
-        /** When a move off a REMOVING chunk was last refused, by the clock without pauses, milliseconds. */
+        /** When a move off a REMOVING chunk was last refused, in milliseconds without Stowage's own pauses. */
         REFUSED_AT,
-        /** Id of that chunk; 0: there was no refusal. */
+        /** The ID of the chunk of that refusal, or 0 if there was none. */
         REFUSED_CHUNK,
         REFUSED_RESULT,
         REFUSED_REASON
@@ -217,23 +202,23 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + MOVER + field.ordinal() * Long.BYTES, value);
     }
 
-    /** What is known about the safety of an extent manager's data, from feature level 4 on. */
+    /** The fields that describe the safety of an extent manager's data, from feature level 4 on. */
     public enum Safety {
-        /** It sends spread reports. */
+        /** Whether it sends spread reports. */
         REPORTS_SPREAD,
-        /** The {@link SafetyVersion} that its spread report rests on; 0: this incarnation has sent none. */
+        /** The {@link SafetyVersion} on which its spread report is based, or 0 if it has no report. */
         REPORT_VERSION,
-        /** When that arrived, milliseconds of the log's clock. */
+        /** The log time at which its spread report arrived, in milliseconds. */
         REPORT_AT,
         /** A bit for each stop check that the report answers. */
         ANSWERED_CHECKS,
-        /** It has sent a heartbeat since it started, and since an unresponsive chunk last came back. */
+        /** Whether it has sent a heartbeat since it started, and since an unresponsive chunk last returned. */
         HAS_HEARTBEAT,
-        /** Its last heartbeat counted missing or stale segments. */
+        /** Whether its last heartbeat reported missing or stale segments. */
         IS_DEGRADED,
-        /** By its last heartbeat, rebuilds can make progress. */
+        /** Whether its last heartbeat reported rebuilds that can make progress. */
         IS_REBUILDING,
-        /** Segments of one of its extents may share a node, whatever MIN_SPREAD is now. */
+        /** Whether segments of one of its extents may share a node, regardless of the current MIN_SPREAD. */
         MAY_SHARE_NODES
     }
 
@@ -253,7 +238,7 @@ public final class ExtentManagerTable extends RowTable {
         safety(row, field, value ? 1 : 0);
     }
 
-    /** Its answer to a stop check, as in {@code ReportSpread}. */
+    /** The fields of an extent manager's answer to a stop check, as in {@code ReportSpread}. */
     public enum Answer {
         EXAMPLE,
         UNREADABLE,
@@ -269,46 +254,43 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + ANSWERS + check * ANSWER_STRIDE + field.ordinal() * Long.BYTES, value);
     }
 
-    /** Whether it has segments or reservations, or may have some that the state does not show. */
+    /** Returns whether the extent manager has segments or reservations, or may have some that are not reported yet. */
     public boolean hasData(final int row) {
         return spaceRows(row) > 0 || pendingBytes(row) > 0 || lacksSpaceReport(row);
     }
 
-    /** Whether what the state shows of its segments may be incomplete. */
+    /**
+     * Returns whether the extent manager has yet to report after a reset or restore, so that its rows may be
+     * incomplete.
+     */
     public boolean lacksSpaceReport(final int row) {
         return owesReport(row) || isOutdated(row);
     }
 
-    /** What its software can do: bits. */
+    /** Returns the extent manager's capability bits. */
     public long capabilities(final int row) {
         return buffer.getLong(offset(row) + CAPABILITIES);
     }
 
-    /** First of its quotas, which are linked: row in the quota table, or {@link #NONE}. */
+    /** Returns the head of the extent manager's linked list in the quota table, or {@link #NONE}. */
     public int firstQuota(final int row) {
         return buffer.getInt(offset(row) + FIRST_QUOTA) - 1;
     }
 
-    /**
-     * Changes the head of the list of quotas.
-     *
-     * @param quota row in the quota table, or {@link #NONE}.
-     */
     public void firstQuota(final int row, final int quota) {
         buffer.putInt(offset(row) + FIRST_QUOTA, quota + 1);
     }
 
-    /** Rows of its last report. */
+    /** Returns the number of the extent manager's reported space rows. */
     public int spaceRows(final int row) {
         return buffer.getInt(offset(row) + SPACE_ROWS);
     }
 
-    /** Changes the number of rows in force. */
     public void spaceRows(final int row, final int count) {
         buffer.putInt(offset(row) + SPACE_ROWS, count);
     }
 
-    /** Known incarnation: incarnation; 0: it has not connected since the state was started afresh. */
+    /** Returns the extent manager's incarnation, or 0 if it has not connected since {@code StartAfresh}. */
     public long incarnation(final int row) {
         return buffer.getLong(offset(row) + INCARNATION);
     }
@@ -317,30 +299,27 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + INCARNATION, incarnation);
     }
 
-    /** Space version of the last report: version; 0: none yet. */
+    /** Returns the space version of the last applied report, or 0 if there is none. */
     public long lastVersion(final int row) {
         return buffer.getLong(offset(row) + LAST_VERSION);
     }
 
-    /** Notes a report that took effect. */
     public void lastVersion(final int row, final long version) {
         buffer.putLong(offset(row) + LAST_VERSION, version);
     }
 
-    /** Time of the last command, milliseconds. */
+    /** Returns the log time of the extent manager's last command. */
     public long lastSeenMs(final int row) {
         return buffer.getLong(offset(row) + LAST_SEEN);
     }
 
-    /** Notes a command. */
     public void lastSeenMs(final int row, final long timestampMs) {
         buffer.putLong(offset(row) + LAST_SEEN, timestampMs);
     }
 
     /**
-     * Whether nothing is placed before the extent manager has reported: since the state was started afresh nobody knows what it holds.
-     *
-     * @return false once it has, or where there was no such start.
+     * Returns whether reservations are blocked until this extent manager reports, because its data is unknown after
+     * {@code StartAfresh}.
      */
     public boolean owesReport(final int row) {
         return buffer.getByte(offset(row) + OWES_REPORT) != 0;
@@ -350,7 +329,7 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putByte(offset(row) + OWES_REPORT, (byte) (owes ? 1 : 0));
     }
 
-    /** Whether its newest report is the one in the copy that the state was restored from.  */
+    /** Returns whether the extent manager's latest report comes from a restored backup. */
     public boolean isOutdated(final int row) {
         return buffer.getByte(offset(row) + OUTDATED) != 0;
     }
@@ -371,27 +350,21 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + CAPABILITIES, bits);
     }
 
-    /** Nominal bytes of the last report, bytes. */
+    /** Returns the nominal bytes of the last report and later deltas, including incoming copies. */
     public long reportedBytes(final int row) {
         return buffer.getLong(offset(row) + REPORTED_BYTES);
     }
 
-    /** Changes the nominal bytes of the last report. */
     public void reportedBytes(final int row, final long bytes) {
         buffer.putLong(offset(row) + REPORTED_BYTES, bytes);
     }
 
-    /** Bytes reserved and not yet covered by a report, rx included, bytes. */
+    /** Returns the reserved bytes that no report covers yet, including those for repositions. */
     public long pendingBytes(final int row) {
         return buffer.getLong(offset(row) + PENDING_BYTES);
     }
 
-    /**
-     * Finds the slot of a version.
-     *
-     * @param version at least 1.
-     * @return slot, or {@link #NONE}.
-     */
+    /** Returns the slot that holds a space version, or {@link #NONE}. Version 0 finds a free slot. */
     public int versionSlot(final int row, final long version) {
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
             if (version(row, slot) == version) {
@@ -401,11 +374,7 @@ public final class ExtentManagerTable extends RowTable {
         return NONE;
     }
 
-    /**
-     * Moves all times along with the log's clock.
-     *
-     * @param byMs what that was set forward, or back.
-     */
+    /** Shifts the last-seen and reservation times after the log's clock was stepped by {@code byMs}. */
     public void moveTimes(final long byMs) {
         for (int row = 0; row < highWater(); row++) {
             if (isUsed(row)) {
@@ -420,10 +389,9 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Finds the slot of a version, or gives it one.
+     * Returns the slot of a space version, assigning one if necessary, or {@link #NONE} if too many are in flight.
      *
      * @param version at least 1.
-     * @return slot, or {@link #NONE} if too many versions are in flight.
      */
     public int openVersion(final int row, final long version, final long timestampMs) {
         final int found = versionSlot(row, version);
@@ -439,8 +407,8 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * A new incarnation knows nothing of what the one before had reserved: its next report settles that, whatever version it has. So these versions count as
-     * lower than any that there can be.
+     * Negates the open space versions of a restarted extent manager. The new incarnation does not know these
+     * reservations, so its next report must drop them whatever its version.
      */
     public void leaveVersions(final int row) {
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
@@ -448,7 +416,7 @@ public final class ExtentManagerTable extends RowTable {
         }
     }
 
-    /** Whether something is reserved that an incarnation before had asked for: true until a report settles it. */
+    /** Returns whether an earlier incarnation left reservations that no report has dropped yet. */
     public boolean hasLeftVersions(final int row) {
         for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
             if (version(row, slot) < 0) {
@@ -464,50 +432,42 @@ public final class ExtentManagerTable extends RowTable {
     }
 
     /**
-     * Version in a slot.
-     *
-     * @param slot from 0.
-     * @return version; 0: free; negative: an incarnation before the present one reserved under it.
+     * Returns the space version in a slot: 0 if the slot is free, or negative if it belongs to an earlier incarnation.
      */
     public long version(final int row, final int slot) {
         return buffer.getLong(versionOffset(row, slot) + VERSION);
     }
 
-    /** When a version got its first reservation, milliseconds. */
+    /** Returns the log time of the first reservation under a slot's version. */
     public long versionSinceMs(final int row, final int slot) {
         return buffer.getLong(versionOffset(row, slot) + SINCE);
     }
 
-    /** Bytes reserved for allocation under a version, bytes. */
+    /** Returns the bytes reserved for new segments under a slot's version. */
     public long versionBytes(final int row, final int slot) {
         return buffer.getLong(versionOffset(row, slot) + BYTES);
     }
 
-    /** Bytes reserved for reposition under a version, bytes. */
+    /** Returns the bytes reserved for repositions under a slot's version. */
     public long versionRxBytes(final int row, final int slot) {
         return buffer.getLong(versionOffset(row, slot) + RX_BYTES);
     }
 
-    /** Segments reserved under a version. */
+    /** Returns the number of segments reserved under a slot's version. */
     public int versionSegments(final int row, final int slot) {
         return buffer.getInt(versionOffset(row, slot) + SEGMENTS);
     }
 
-    /** First reservation of a version: row in the reservation table, or {@link #NONE}. */
+    /** Returns the head of a version's linked list in the reservation table, or {@link #NONE}. */
     public int firstReservation(final int row, final int slot) {
         return buffer.getInt(versionOffset(row, slot) + FIRST_RESERVATION) - 1;
     }
 
-    /**
-     * Changes the head of a version's list.
-     *
-     * @param reservation row in the reservation table, or {@link #NONE}.
-     */
     public void firstReservation(final int row, final int slot, final int reservation) {
         buffer.putInt(versionOffset(row, slot) + FIRST_RESERVATION, reservation + 1);
     }
 
-    /** Changes what is reserved under a version. */
+    /** Adds to the totals reserved for new segments under a slot's version. */
     public void addReserved(final int row, final int slot, final long bytes, final int segments) {
         final int offset = versionOffset(row, slot);
         buffer.putLong(offset + BYTES, buffer.getLong(offset + BYTES) + bytes);
@@ -515,7 +475,7 @@ public final class ExtentManagerTable extends RowTable {
         buffer.putLong(offset(row) + PENDING_BYTES, pendingBytes(row) + bytes);
     }
 
-    /** Changes what is reserved for reposition under a version. */
+    /** Adds to the totals reserved for repositions under a slot's version. */
     public void addReservedRx(final int row, final int slot, final long bytes, final int segments) {
         final int offset = versionOffset(row, slot);
         buffer.putLong(offset + RX_BYTES, buffer.getLong(offset + RX_BYTES) + bytes);

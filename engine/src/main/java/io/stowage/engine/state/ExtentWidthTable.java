@@ -6,12 +6,13 @@ import io.stowage.engine.table.TableMemory;
 import java.util.Arrays;
 
 /**
- * How many segments the extents have that an extent manager holds in a tier of a pool. Sets of widths: bit w stands for extents of w segments.
+ * Stores the widths of each extent manager's extents, per pool and tier. Widths are bit masks, with bit w set for
+ * extents of w segments.
  *
  * <pre>
- *   0 em row                               4 pool row x tiers + tier
- *   8 widths of the last report           16 granted since, under the newest space version
- *  24 granted under those before          32 newest space version
+ *   0 em row                                   4 pool row x tiers + tier
+ *   8 widths of the last report               16 granted since, under the newest space version
+ *  24 granted since, under older versions     32 newest space version
  * </pre>
  */
 public final class ExtentWidthTable extends RowTable {
@@ -23,25 +24,20 @@ public final class ExtentWidthTable extends RowTable {
     private static final int VERSION = BEFORE + Long.BYTES;
     private static final int STRIDE = VERSION + Long.BYTES;
 
-    /** The table came with the third level of the rules. */
+    /** Row length by feature level. The table was added at level 3. */
     private static final int[] ROW_LENGTHS = {0, 0, STRIDE};
 
     private final LongIndex byKey;
     private final long[] inUse;
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity rows at most.
-     * @param pools    at most.
-     */
+    /** Allocates the table for up to {@code capacity} rows and {@code pools} pools. */
     public ExtentWidthTable(final TableMemory memory, final int capacity, final int pools) {
         super(memory, "extentWidths", ROW_LENGTHS, capacity);
         byKey = new LongIndex(memory, capacity);
         inUse = new long[pools * SpaceClass.TIERS];
     }
 
-    /** Segments of the widest extent in use; 0: none is known. */
+    /** Returns the largest width in use in a pool's tier, or 0 if none is known. */
     public int widest(final int pool, final int tier) {
         return Long.SIZE - 1 - Long.numberOfLeadingZeros(inUse(pool, tier) | 1L);
     }
@@ -52,7 +48,7 @@ public final class ExtentWidthTable extends RowTable {
         return Long.SIZE - 1 - Long.numberOfLeadingZeros(fitting | 1L);
     }
 
-    /** Widths of all extents in a tier of a pool: a bit for each; 0: none is known. */
+    /** Returns the mask of all widths in use in a pool's tier, or 0 if none is known. */
     public long inUse(final int pool, final int tier) {
         return inUse[pool * SpaceClass.TIERS + tier];
     }
@@ -61,7 +57,7 @@ public final class ExtentWidthTable extends RowTable {
         return byKey.find(key(em, pool * SpaceClass.TIERS + tier));
     }
 
-    /** {@return the row, with no widths yet, or {@link #NONE} at the limit} */
+    /** {@return a new row without widths, or {@link #NONE} if the table is full} */
     public int create(final int em, final int pool, final int tier) {
         final int row = take();
         if (row != NONE) {
@@ -79,7 +75,7 @@ public final class ExtentWidthTable extends RowTable {
         sum(poolAndTier);
     }
 
-    /** Free rows have no widths. */
+    /** Returns whether the row is in use, which means that it has any width. */
     public boolean isUsed(final int row) {
         return all(row) != 0;
     }
@@ -88,32 +84,32 @@ public final class ExtentWidthTable extends RowTable {
         return buffer.getInt(offset(row) + EM);
     }
 
-    /** Row of the pool, times {@link SpaceClass#TIERS}, plus the tier's code. */
+    /** Returns the pool's row times {@link SpaceClass#TIERS}, plus the tier. */
     public int poolAndTier(final int row) {
         return buffer.getInt(offset(row) + POOL_AND_TIER);
     }
 
-    /** Widths of the last report. */
+    /** Returns the width mask as of the last report. */
     public long reported(final int row) {
         return buffer.getLong(offset(row) + REPORTED);
     }
 
-    /** Widths that were granted since under the newest space version. */
+    /** Returns the mask of widths granted since the last report under the newest space version. */
     public long newest(final int row) {
         return buffer.getLong(offset(row) + NEWEST);
     }
 
-    /** Widths that were granted since under the versions before. */
+    /** Returns the mask of widths granted since the last report under older space versions. */
     public long before(final int row) {
         return buffer.getLong(offset(row) + BEFORE);
     }
 
-    /** Newest space version under which any was granted. */
+    /** Returns the newest space version under which an extent was granted. */
     public long version(final int row) {
         return buffer.getLong(offset(row) + VERSION);
     }
 
-    /** Segments of the narrowest extent that the extent manager may have there. */
+    /** Returns the smallest width in the row, whether reported or granted. */
     public int narrowest(final int row) {
         return Long.numberOfTrailingZeros(all(row));
     }
@@ -144,7 +140,7 @@ public final class ExtentWidthTable extends RowTable {
         }
     }
 
-    /** Rebuilds what is derived from the rows. */
+    /** Rebuilds the index and each pool's width mask from the rows. */
     public void rebuildIndex() {
         byKey.clear();
         Arrays.fill(inUse, 0);

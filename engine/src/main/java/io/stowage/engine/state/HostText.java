@@ -4,8 +4,8 @@ import io.stowage.codecs.SetMemberListDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * A host as the schema carries it: a name or an address, padded with zeros. Judged by its letters alone, for what a name leads to is
- * not the same on all machines and at all times.
+ * Validates and compares host fields of messages: zero-padded names or IP addresses. Only the syntax is checked,
+ * because name resolution differs between machines and over time.
  */
 public final class HostText {
     public static final int LENGTH = SetMemberListDecoder.MembersDecoder.hostLength();
@@ -30,7 +30,10 @@ public final class HostText {
         return true;
     }
 
-    /** A name, an IPv4 address or an IPv6 address without brackets, none that means any address; nothing but zeros behind it. */
+    /**
+     * Returns whether the field is a host name, an IPv4 address or an unbracketed IPv6 address, followed only by zeros.
+     * Wildcard addresses are rejected.
+     */
     public static boolean isWellFormed(final DirectBuffer buffer, final int offset) {
         int length = 0;
         while (length < LENGTH && buffer.getByte(offset + length) != 0) {

@@ -3,9 +3,9 @@ package io.stowage.engine.state;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
-/** Rows in lists that lead both ways. Whoever a list belongs to keeps its first row. */
+/** A table whose rows form doubly linked lists. The owner of each list stores its head. */
 public abstract class LinkedRowTable extends RowTable {
-    /** Of a row: the next row + 1, then the previous row + 1. */
+    /** The bytes of one pair of links in a row: the next row + 1, then the previous row + 1. */
     public static final int LINKS_LENGTH = 2 * Integer.BYTES;
 
     private final Links links;
@@ -29,27 +29,27 @@ public abstract class LinkedRowTable extends RowTable {
         return links.next(row);
     }
 
-    /** Puts a new row before the first one of a list. */
+    /** Inserts a new row before the head of a list. */
     public final void link(final int row, final int first) {
         links.link(row, first);
     }
 
-    /** Takes a row out of its list; true if it was the first one. */
+    /** Removes a row from its list, and returns whether it was the head. */
     public final boolean unlink(final int row) {
         return links.unlink(row);
     }
 
-    /** Has the neighbours of a row that was moved point to it; true if it is the first one. */
+    /** Points the neighbours of a moved row to its new index, and returns whether it is the head. */
     public final boolean relink(final int row) {
         return links.relink(row);
     }
 
-    /** One set of lists; a row may be in several. */
+    /** One pair of link fields. A row with several pairs can be in several lists. */
     protected final class Links {
         private final int nextAt;
         private final int previousAt;
 
-        /** {@code at}: where the links stand in a row. */
+        /** Uses the link fields at byte offset {@code at} of each row. */
         Links(final int at) {
             nextAt = at;
             previousAt = at + Integer.BYTES;
@@ -79,7 +79,10 @@ public abstract class LinkedRowTable extends RowTable {
             return connect(row, row, row);
         }
 
-        /** Has the previous row lead to one, and the next row back to another. */
+        /**
+         * Points the row's predecessor to {@code forth} and its successor to {@code back}. Returns whether the row has
+         * no predecessor.
+         */
         private boolean connect(final int row, final int forth, final int back) {
             final int next = next(row);
             final int previous = previous(row);

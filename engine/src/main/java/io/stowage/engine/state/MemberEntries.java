@@ -6,7 +6,7 @@ import io.stowage.engine.Limits;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The entries of a member list that was sent, in the order of the members' ids, whatever theirs was. Filled anew for each list. */
+/** The validated entries of a received member list, sorted by member ID. One instance is reused. */
 public final class MemberEntries {
     private final int[] members = new int[Limits.MAX_MEMBERS];
     private final byte[] bytes = new byte[Limits.MAX_MEMBERS * HostText.LENGTH];
@@ -16,7 +16,10 @@ public final class MemberEntries {
     private int count;
     private long found;
 
-    /** Takes the entries, which must not be more than fit. {@link Reason#NONE}, or what is wrong, and {@link #found()} where. */
+    /**
+     * Reads and validates the entries, which must not exceed the maximum number of members. Returns
+     * {@link Reason#NONE}, or the error for the member in {@link #found()}.
+     */
     public Reason fill(final SetMemberListDecoder.MembersDecoder entries) {
         count = 0;
         while (entries.hasNext()) {
@@ -40,7 +43,7 @@ public final class MemberEntries {
         return Reason.NONE;
     }
 
-    /** Member that is wrong. */
+    /** Returns the ID of the member for which {@link #fill} reported an error. */
     public long found() {
         return found;
     }

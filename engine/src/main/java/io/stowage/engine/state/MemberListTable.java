@@ -7,10 +7,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The member list in force: one row a member, in the order of their ids; no rows before the first list.
+ * Stores the current member list, with one row per member in order of ID. It is empty before the first list.
  *
  * <pre>
- *  0 generation of the list   8 member   12 zeros   16 host (128): where the member's name leads; zeros: to where it leads itself
+ *  0 generation of the list   8 member   12 zeros   16 host (128); zeros: the member is reached by its own name
  * </pre>
  */
 public final class MemberListTable extends RowTable {
@@ -20,22 +20,20 @@ public final class MemberListTable extends RowTable {
     private static final int HOST = ZEROS + Integer.BYTES;
     private static final int STRIDE = HOST + HostText.LENGTH;
 
-    /** Takes the memory. */
     public MemberListTable(final TableMemory memory) {
         super(memory, "members", STRIDE, Limits.MAX_MEMBERS);
     }
 
-    /** Generation of the list: above 0; 0: there is none. */
+    /** Returns the list's generation, or 0 if there is no list. */
     public long generation() {
         return count() == 0 ? 0 : buffer.getLong(offset(0) + GENERATION);
     }
 
-    /** Id of a member. */
+    /** Returns the member ID in a row. */
     public int member(final int row) {
         return buffer.getInt(offset(row) + MEMBER);
     }
 
-    /** Writes a member's host. */
     public void copyHost(final int row, final MutableDirectBuffer target, final int offset) {
         target.putBytes(offset, buffer, offset(row) + HOST, HostText.LENGTH);
     }
@@ -44,7 +42,6 @@ public final class MemberListTable extends RowTable {
         return HostText.equal(buffer, offset(row) + HOST, host, hostOffset);
     }
 
-    /** Forgets the list. */
     public void clear() {
         while (count() > 0) {
             dropLast();

@@ -4,19 +4,20 @@ import io.stowage.codecs.wire.Protocol;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Names as the schema carries them: 64 bytes, padded with zeros, compared and hashed as bytes. */
+/** Validates, compares and hashes the name fields of messages and tables, which are 64 bytes padded with zeros. */
 public final class Names {
     public static final int LENGTH = Protocol.MAX_NAME_LENGTH;
 
     /**
-     * First and last of ranges: control characters, marks that hide, join or turn what stands around them, breaks of lines, and halves of characters.
+     * Inclusive ranges of code points not allowed in names: control characters, invisible, joining and bidirectional
+     * marks, line separators, and surrogates.
      */
     private static final int[] UNPRINTABLE = {
         0x00, 0x1F, 0x7F, 0x9F, 0xAD, 0xAD, 0x61C, 0x61C, 0x200B, 0x200F, 0x2028, 0x202E, 0x2060, 0x206F, 0xD800,
         0xDFFF, 0xFEFF, 0xFEFF, 0xFFF9, 0xFFFB, 0xE0000, 0xE007F
     };
 
-    /** Lowest character that takes so many bytes: a longer spelling of it is none. */
+    /** The lowest code point for each UTF-8 sequence length, used to reject overlong encodings. */
     private static final int[] LEAST_OF_LENGTH = {0, 0, 0x80, 0x800, 0x1_0000};
 
     private Names() {}
@@ -39,7 +40,7 @@ public final class Names {
         return true;
     }
 
-    /** Folds the eight words of a name into a hash; which kind of memory holds it does not matter. */
+    /** Returns a hash of the name's eight 64-bit words, which is the same for heap and off-heap buffers. */
     public static long hash(final long seed, final DirectBuffer buffer, final int offset) {
         long hash = seed;
         for (int i = 0; i < LENGTH; i += Long.BYTES) {
@@ -49,7 +50,10 @@ public final class Names {
         return hash;
     }
 
-    /** Printable, and nothing but zeros behind the first zero: else two spellings of one name would differ. */
+    /**
+     * Returns whether the name has no ASCII control characters, and only zeros after its first zero, so that equal
+     * names have equal bytes.
+     */
     public static boolean isWellFormed(final DirectBuffer buffer, final int offset) {
         boolean ended = false;
         for (int i = 0; i < LENGTH; i++) {
@@ -64,8 +68,8 @@ public final class Names {
     }
 
     /**
-     * Whether a name that is well formed can be shown: UTF-8 without control characters, nor such as turn the direction of a line, hide something or break it.
-     * On a terminal they would say something else than they are.
+     * Returns whether a well-formed name is valid UTF-8 without control, bidirectional, invisible or line-breaking
+     * characters, which could mislead on a terminal.
      */
     public static boolean isPrintable(final DirectBuffer buffer, final int offset) {
         for (int i = 0; i < LENGTH && buffer.getByte(offset + i) != 0; ) {
@@ -89,7 +93,7 @@ public final class Names {
         return true;
     }
 
-    /** By the first byte; 0: it is none. */
+    /** Returns the length of the UTF-8 sequence that starts with this byte, or 0 if it is not a lead byte. */
     private static int lengthOfCharacter(final byte first) {
         if (first >= 0) {
             return 1;
@@ -98,7 +102,7 @@ public final class Names {
         return ones >= 2 && ones <= 4 ? ones : 0;
     }
 
-    /** Not by the Java runtime's tables, which differ from version to version. */
+    /** Returns whether a code point is allowed. It avoids the JDK's Unicode tables, which differ between versions. */
     private static boolean isPrintable(final int codePoint) {
         if (codePoint > Character.MAX_CODE_POINT) {
             return false;
@@ -111,7 +115,7 @@ public final class Names {
         return true;
     }
 
-    /** Copies a name without the blanks around it, as they come out of tables. */
+    /** Copies a name without surrounding spaces, which names pasted from tables often have. */
     public static void copyTrimmed(
             final DirectBuffer source, final int offset, final MutableDirectBuffer target, final int targetOffset) {
         final int begin = skipBlanks(source, offset, 0);
@@ -119,7 +123,7 @@ public final class Names {
         target.putBytes(targetOffset, source, offset + begin, end(source, offset) - begin);
     }
 
-    /** Whether two names are equal without the blanks around them. */
+    /** Returns whether two names are equal, ignoring surrounding spaces. */
     public static boolean equalTrimmed(
             final DirectBuffer a, final int aOffset, final DirectBuffer b, final int bOffset) {
         final int aBegin = skipBlanks(a, aOffset, 0);
@@ -136,7 +140,7 @@ public final class Names {
         return true;
     }
 
-    /** Behind the last letter that is no blank; of a name of blanks alone, behind them. */
+    /** Returns the index after the last non-space character or, if there are only spaces, after those. */
     private static int end(final DirectBuffer buffer, final int offset) {
         int end = skipBlanks(buffer, offset, 0);
         for (int i = end; i < LENGTH && buffer.getByte(offset + i) != 0; ) {
@@ -149,7 +153,7 @@ public final class Names {
         return end;
     }
 
-    /** Whether two names differ in nothing but blanks and the case of Latin letters. */
+    /** Returns whether two names are equal, ignoring all spaces and the case of ASCII letters. */
     public static boolean areSimilar(final DirectBuffer a, final int aOffset, final DirectBuffer b, final int bOffset) {
         int i = 0;
         int j = 0;
@@ -177,7 +181,7 @@ public final class Names {
         return at;
     }
 
-    /** Length of the blank at a place, one that does not break lines among them; 0: there is none. */
+    /** Returns the byte length of the space or no-break space at an index, or 0 if there is none. */
     private static int blank(final DirectBuffer buffer, final int offset, final int at) {
         if (at < LENGTH && buffer.getByte(offset + at) == ' ') {
             return 1;

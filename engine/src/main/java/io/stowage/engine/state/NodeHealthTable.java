@@ -4,17 +4,18 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * What nodes say of the paths to each other, and what comes of it; a row has the number of its node's row, and is there once that has said something.
+ * Stores the degraded network paths that each node reports (its <i>complaints</i>), and the resulting isolation state.
+ * Rows match those of the node table, and are created on first write.
  *
  * <pre>
- *   0 bits: complains of itself 1, isolated 2, behind a bad uplink 4      4 nodes that it complains of
- *   8 + n * 4: row of such a node                72 since when, ms of the clock without pauses
+ *   0 bits: own link degraded 1, isolated 2, behind a degraded uplink 4      4 number of complaints
+ *   8 + n * 4: row of a reported peer            72 time of the report, ms without Stowage's pauses
  *  80 bad periods u16 | good periods u16 | isolations u16 | zeros
- *  88 chunk that speaks for it, row + 1 | from level 3 of the rules on: low half of the incarnation that asked to
+ *  88 probing chunk, row + 1 | from feature level 3 on: low half of the incarnation that requested peers
  * </pre>
  */
 public final class NodeHealthTable extends RowTable {
-    /** Nodes that each one probes, and complaints that it can make. */
+    /** The maximum number of peers that a node probes and can report. */
     public static final int PEERS = 16;
 
     private static final int BITS = 0;
@@ -32,14 +33,10 @@ public final class NodeHealthTable extends RowTable {
     private static final int ISOLATED = 2;
     private static final int UPLINK = 4;
 
-    /** The table came with the second level of the rules. */
+    /** Row length by feature level. The table was added at level 2. */
     private static final int[] ROW_LENGTHS = {0, STRIDE};
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity nodes at most.
-     */
+    /** Allocates the table for up to {@code capacity} nodes. */
     public NodeHealthTable(final TableMemory memory, final int capacity) {
         super(memory, "nodeHealth", ROW_LENGTHS, capacity);
     }
@@ -62,7 +59,7 @@ public final class NodeHealthTable extends RowTable {
         }
     }
 
-    /** The chunk that tells of the paths that its node probes, or {@link #NONE} where it probes none. */
+    /** Returns the row of the chunk that probes and reports paths for a node, or {@link #NONE}. */
     public int speaker(final int node) {
         return node < highWater() ? buffer.getInt(offset(node) + SPEAKER) - 1 : NONE;
     }
@@ -74,12 +71,15 @@ public final class NodeHealthTable extends RowTable {
         }
     }
 
-    /** The speaker of a node asked for its peers. */
+    /** Records the incarnation under which the node's probing chunk requested its peers. */
     public void asked(final int node, final long incarnation) {
         buffer.putInt(offset(node) + ASKED, (int) incarnation);
     }
 
-    /** A chunk started anew. If that program has not asked for peers, it neither probes nor answers: it may be an older version. */
+    /**
+     * Clears a restarted chunk's role as its node's prober, unless the new incarnation has requested peers. It may be
+     * an older version that neither sends nor answers probes.
+     */
     public void restarted(final int node, final int chunk, final long incarnation) {
         if (speaker(node) == chunk && buffer.getInt(offset(node) + ASKED) != (int) incarnation) {
             clearComplaints(node);
@@ -87,7 +87,7 @@ public final class NodeHealthTable extends RowTable {
         }
     }
 
-    /** Whether a node says that its own link is poor. */
+    /** Returns whether the node reports that its own link is degraded. */
     public boolean complainsOfItself(final int node) {
         return has(node, SELF);
     }
@@ -100,7 +100,7 @@ public final class NodeHealthTable extends RowTable {
         set(node, ISOLATED, is);
     }
 
-    /** Whether the rack of a node is fine inside, and cannot be reached from outside. */
+    /** Returns whether the uplink of the node's rack is considered degraded. Paths within the rack are unaffected. */
     public boolean isBehindUplink(final int node) {
         return has(node, UPLINK);
     }
@@ -109,7 +109,7 @@ public final class NodeHealthTable extends RowTable {
         set(node, UPLINK, is);
     }
 
-    /** Forgets what a node complained of. */
+    /** Clears the degraded paths that the node has reported. */
     public void clearComplaints(final int node) {
         if (node < highWater()) {
             set(node, SELF, false);
@@ -117,7 +117,10 @@ public final class NodeHealthTable extends RowTable {
         }
     }
 
-    /** A node complains of another one, or of itself; what is too much is left out. */
+    /**
+     * Records that a node reports a degraded path to a peer, or its own link if both are the same. Reports beyond
+     * {@link #PEERS} are ignored.
+     */
     public void complain(final int node, final int of, final long activeMs) {
         makeRow(node);
         final int offset = offset(node);
@@ -139,7 +142,7 @@ public final class NodeHealthTable extends RowTable {
         return buffer.getLong(offset(node) + SINCE);
     }
 
-    /** Whether a node complains of another one. */
+    /** Returns whether the first node reports a degraded path to the second. */
     public boolean complainsOf(final int node, final int of) {
         for (int i = complaints(node) - 1; i >= 0; i--) {
             if (buffer.getInt(offset(node) + ACCUSED + i * Integer.BYTES) == of) {
@@ -149,7 +152,7 @@ public final class NodeHealthTable extends RowTable {
         return false;
     }
 
-    /** Whether nothing is known against the path between two nodes. */
+    /** Returns whether neither node reports the path as degraded, and it crosses no degraded uplink. */
     public boolean isPathGood(final NodeTable nodes, final int from, final int to) {
         return from == to
                 || (!complainsOf(from, to)
@@ -157,12 +160,12 @@ public final class NodeHealthTable extends RowTable {
                         && (nodes.rack(from) == nodes.rack(to) || !(isBehindUplink(from) || isBehindUplink(to))));
     }
 
-    /** Periods in a row in which a node was bad. */
+    /** Returns the number of consecutive periods in which the node's network was rated bad. */
     public int badPeriods(final int node) {
         return figure(node, BAD);
     }
 
-    /** Periods in a row in which hardly anybody complained of a node. */
+    /** Returns the number of consecutive periods in which almost no prober reported the node. */
     public int goodPeriods(final int node) {
         return figure(node, GOOD);
     }
@@ -175,7 +178,7 @@ public final class NodeHealthTable extends RowTable {
         }
     }
 
-    /** How often a node was isolated. */
+    /** Returns how often the node has been isolated. */
     public int isolations(final int node) {
         return figure(node, ISOLATIONS);
     }
@@ -188,14 +191,14 @@ public final class NodeHealthTable extends RowTable {
         return node < highWater() ? buffer.getShort(offset(node) + at) & 0xFFFF : 0;
     }
 
-    /** A node goes. */
+    /** Clears the row of a removed node. */
     public void forget(final int node) {
         if (node < highWater()) {
             buffer.setMemory(offset(node), STRIDE, (byte) 0);
         }
     }
 
-    /** Drops the rows of nodes that are gone, at the end. */
+    /** Drops trailing rows of removed nodes, so that at most {@code nodes} remain. */
     public void trimTo(final int nodes) {
         while (highWater() > nodes) {
             dropLast();

@@ -7,14 +7,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Physical machines, unique by their data IP. Place and maintenance belong to the node, so that a node that moves takes
- * everything on it along.
+ * Stores the storage machines, which are unique by data IP address. Location and maintenance belong to the node, so
+ * they apply to all of its chunks.
  *
  * <pre>
- *   0 id              4 zone row + 1    8 rack row + 1   12 brick row + 1 (0: none)
- *  16 ip high                          24 ip low
- *  32 chunks         36 silent chunks  40 maintenance    44 placed by an operator
- *  48 maintenance until, ms            56 first chunk row + 1   60 hash of the former name (0: none)
+ *   0 id              4 zone row + 1          8 rack row + 1   12 brick row + 1 (0: none)
+ *  16 ip high                                24 ip low
+ *  32 chunks         36 unresponsive chunks  40 maintenance    44 location set explicitly
+ *  48 maintenance until, ms                  56 first chunk row + 1   60 hash of the former name (0: none)
  *  64 name (64)
  * </pre>
  */
@@ -38,23 +38,19 @@ public final class NodeTable extends RowTable {
     private final LongIndex byId;
     private final LongIndex byIp;
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity nodes at most.
-     */
+    /** Allocates the table for up to {@code capacity} nodes. */
     public NodeTable(final TableMemory memory, final int capacity) {
         super(memory, "nodes", STRIDE, capacity);
         byId = new LongIndex(memory, capacity);
         byIp = new LongIndex(memory, capacity);
     }
 
-    /** Finds a node: its row, or {@link #NONE}. */
+    /** Returns the row of the node with this ID, or {@link #NONE}. */
     public int findById(final int id) {
         return byId.find(id);
     }
 
-    /** Finds a node by its natural key: its row, or {@link #NONE}. */
+    /** Returns the row of the node with this data IP address, or {@link #NONE}. */
     public int findByIp(final long high, final long low) {
         final long hash = ipHash(high, low);
         int slot = byIp.firstSlot(hash);
@@ -85,7 +81,7 @@ public final class NodeTable extends RowTable {
         give(row);
     }
 
-    /** Gives a node another data IP. */
+    /** Changes a node's data IP address. */
     public void ip(final int row, final long high, final long low) {
         byIp.remove(ipHash(ipHigh(row), ipLow(row)), row);
         buffer.putLong(offset(row) + IP_HIGH, high);
@@ -93,7 +89,6 @@ public final class NodeTable extends RowTable {
         byIp.add(ipHash(high, low), row);
     }
 
-    /** Rebuilds what is derived from the rows. */
     public void rebuildIndex() {
         byId.clear();
         byIp.clear();
@@ -120,7 +115,9 @@ public final class NodeTable extends RowTable {
         return Names.equal(buffer, offset(row) + NAME, name, nameOffset);
     }
 
-    /** Whether a name is the node's, or the one that its daemons still tell since it was renamed. */
+    /**
+     * Returns whether the name is the node's current one, or the former one that its daemons still send after a rename.
+     */
     public boolean answersTo(final int row, final DirectBuffer name, final int nameOffset) {
         return hasName(row, name, nameOffset) || buffer.getInt(offset(row) + FORMER_NAME) == nameHash(name, nameOffset);
     }
@@ -133,7 +130,10 @@ public final class NodeTable extends RowTable {
         buffer.putInt(offset(row) + FORMER_NAME, nameHash(name, nameOffset));
     }
 
-    /** Before a node is renamed. Of several names the first is kept: the daemons know no other. */
+    /**
+     * Saves the current name before a rename. After several renames the first name is kept, because the daemons know
+     * only that one.
+     */
     public void keepNameAsFormer(final int row) {
         if (!hasFormerName(row)) {
             formerName(row, buffer, offset(row) + NAME);
@@ -144,103 +144,87 @@ public final class NodeTable extends RowTable {
         buffer.putInt(offset(row) + FORMER_NAME, 0);
     }
 
-    /** Never 0. */
+    /** Returns a name's hash. It is never 0, which means "no former name". */
     private static int nameHash(final DirectBuffer name, final int nameOffset) {
         final int hash = Long.hashCode(Names.hash(0, name, nameOffset));
         return hash == 0 ? 1 : hash;
     }
 
-    /** Whether a row holds a node: false for a free row. */
+    /** Returns whether the row holds a node. */
     public boolean isUsed(final int row) {
         return buffer.getInt(offset(row) + ZONE) != 0;
     }
 
-    /** Id of a node. */
     public int id(final int row) {
         return buffer.getInt(offset(row) + ID);
     }
 
-    /** Zone of a node: row in the domain table. */
+    /** Returns the domain table row of the node's zone. */
     public int zone(final int row) {
         return buffer.getInt(offset(row) + ZONE) - 1;
     }
 
-    /** Rack of a node: row in the domain table. */
+    /** Returns the domain table row of the node's rack. */
     public int rack(final int row) {
         return buffer.getInt(offset(row) + RACK) - 1;
     }
 
-    /** Brick of a node: row in the domain table, or {@link #NONE}. */
+    /** Returns the domain table row of the node's brick, or {@link #NONE}. */
     public int brick(final int row) {
         return buffer.getInt(offset(row) + BRICK) - 1;
     }
 
-    /** First half of the data IP: 64 bits. */
+    /** Returns the high 64 bits of the data IP address. */
     public long ipHigh(final int row) {
         return buffer.getLong(offset(row) + IP_HIGH);
     }
 
-    /** Second half of the data IP: 64 bits. */
+    /** Returns the low 64 bits of the data IP address. */
     public long ipLow(final int row) {
         return buffer.getLong(offset(row) + IP_LOW);
     }
 
-    /** Chunks on a node. */
+    /** Returns the number of chunks on the node. */
     public int chunks(final int row) {
         return buffer.getInt(offset(row) + CHUNKS);
     }
 
-    /**
-     * Notes a chunk that came or went.
-     *
-     * @param delta 1 or -1.
-     */
     public void addChunks(final int row, final int delta) {
         buffer.putInt(offset(row) + CHUNKS, chunks(row) + delta);
     }
 
-    /** First of the chunks on a node, which are linked through the chunk table: its row there, or {@link #NONE}. */
+    /** Returns the head of the node's linked list in the chunk table, or {@link #NONE}. */
     public int firstChunk(final int row) {
         return buffer.getInt(offset(row) + FIRST_CHUNK) - 1;
     }
 
-    /**
-     * Changes the head of the list of chunks.
-     *
-     * @param chunk row in the chunk table, or {@link #NONE}.
-     */
     public void firstChunk(final int row, final int chunk) {
         buffer.putInt(offset(row) + FIRST_CHUNK, chunk + 1);
     }
 
-    /** DISCONNECTED and LOST chunks on a node. */
+    /** Returns the number of DISCONNECTED and LOST chunks on the node. */
     public int silentChunks(final int row) {
         return buffer.getInt(offset(row) + SILENT);
     }
 
-    /**
-     * Notes a chunk that fell silent or came back.
-     *
-     * @param delta 1 or -1.
-     */
     public void addSilentChunks(final int row, final int delta) {
         buffer.putInt(offset(row) + SILENT, silentChunks(row) + delta);
     }
 
-    /** Whether a node is in maintenance: true if its chunks are isolated for it. */
+    /** Returns whether the node is in maintenance, which isolates its chunks. */
     public boolean inMaintenance(final int row) {
         return buffer.getInt(offset(row) + MAINTENANCE) != 0;
     }
 
-    /** When the maintenance ends: milliseconds; 0: when told. */
+    /** Returns the log time at which the maintenance ends, or 0 if there is no deadline. */
     public long maintenanceUntilMs(final int row) {
         return buffer.getLong(offset(row) + MAINTENANCE_UNTIL);
     }
 
     /**
-     * Starts or ends the maintenance.
+     * Starts or ends maintenance.
      *
-     * @param untilMs milliseconds; 0: until told.
+     * @param untilMs the deadline in log time, or 0 for none.
      */
     public void maintenance(final int row, final boolean on, final long untilMs) {
         buffer.putInt(offset(row) + MAINTENANCE, on ? 1 : 0);
@@ -248,9 +232,8 @@ public final class NodeTable extends RowTable {
     }
 
     /**
-     * Whether somebody said where the node stands; one that a chunk's registration made is not placed yet.
-     *
-     * @return true after RegisterNode or MoveNode.
+     * Returns whether {@code RegisterNode} or {@code MoveNode} has set the node's location. A node created by a chunk's
+     * registration has only the default one.
      */
     public boolean isPlaced(final int row) {
         return buffer.getInt(offset(row) + PLACED) != 0;
@@ -260,7 +243,6 @@ public final class NodeTable extends RowTable {
         buffer.putInt(offset(row) + PLACED, 1);
     }
 
-    /** Writes a node's name. */
     public void copyName(final int row, final MutableDirectBuffer target, final int offset) {
         target.putBytes(offset, buffer, offset(row) + NAME, Names.LENGTH);
     }

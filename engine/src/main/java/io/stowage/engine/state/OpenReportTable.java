@@ -5,19 +5,19 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * The report that is arriving from each extent manager; a row has the number of its extent manager's row.
+ * Stores the progress of the space report being received from each extent manager. Rows match those of the extent
+ * manager table.
  *
  * <pre>
  *   0 version (0: none is open)      8 session
  *  16 rows       20 fault reason    24 checksum
  *  32 fault: expected               40 fault: found
  *  48 first staged row + 1          52 zeros
- *  from level 2 of the rules on, whose report gives way where too many arrive:
- *  56 place in the line (0: none)   64 time of the begin, ms
+ *  from feature level 2 on, to choose the report to evict when too many arrive:
+ *  56 queue position (0: none)      64 start time, ms
  * </pre>
  *
- * What is staged is no fact yet: this table and that of the staged rows are not part of the state hash, so that a report
- * that is refused or discarded leaves no trace in it.
+ * This table and the staged rows are not part of the state hash, so a refused or discarded report does not affect it.
  */
 public final class OpenReportTable extends RowTable {
     private static final int VERSION = 0;
@@ -33,17 +33,16 @@ public final class OpenReportTable extends RowTable {
     private static final int STRIDE = BEGUN_AT + Long.BYTES;
     private static final int[] ROW_LENGTHS = {PLACE, STRIDE};
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity extent managers at most.
-     */
+    /** Allocates the table for up to {@code capacity} extent managers. */
     public OpenReportTable(final TableMemory memory, final int capacity) {
         super(memory, "openReports", ROW_LENGTHS, capacity);
         fill();
     }
 
-    /** Has a row for each extent manager that there may be, also after rows were loaded that were saved with room for fewer. */
+    /**
+     * Creates a row for every possible extent manager. This is also needed after loading a snapshot taken with a lower
+     * limit.
+     */
     public void fill() {
         while (!isFull()) {
             take();
@@ -97,7 +96,7 @@ public final class OpenReportTable extends RowTable {
         buffer.putLong(offset + CHECKSUM, buffer.getLong(offset + CHECKSUM) + checksum);
     }
 
-    /** Notes the first fault: the report will be refused at its end. */
+    /** Records the report's first error, for which it will be refused. */
     public void fault(final int em, final int reason, final long expected, final long found) {
         final int offset = offset(em);
         if (buffer.getInt(offset + FAULT_REASON) == 0) {
@@ -107,7 +106,9 @@ public final class OpenReportTable extends RowTable {
         }
     }
 
-    /** Where the extent manager stands in the line for rows: the lower, the earlier. */
+    /**
+     * Returns the extent manager's position in the queue for staging rows. Lower is earlier, and 0 means not queued.
+     */
     public long place(final int em) {
         return buffer.getLong(offset(em) + PLACE);
     }
@@ -124,7 +125,7 @@ public final class OpenReportTable extends RowTable {
         buffer.putLong(offset(em) + BEGUN_AT, timeMs);
     }
 
-    /** Forgets the report. Its place in the line stays if it was refused for want of room: the next one comes in its stead. */
+    /** Clears the open report. If it was refused for lack of rows, its queue position is kept for the retry. */
     public void close(final int em) {
         if (version(em) != 0) {
             final long place = faultReason(em) == Reason.LIMIT_REACHED.value() ? place(em) : 0;

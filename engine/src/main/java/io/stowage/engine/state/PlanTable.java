@@ -4,7 +4,8 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * What the newest plan wants of each chunk, and how far its moves are. A row has the number of its chunk's row, and is there once something was set.
+ * Stores each chunk's part of the latest balance plan, and the progress of its moves and drain. Rows match those of the
+ * chunk table, and are created on first write.
  *
  * <pre>
  *  8 bytes a field, in the order of the enums:   OfChunk | OfTier of CAPACITY | OfTier of PERFORMANCE
@@ -18,58 +19,58 @@ public final class PlanTable extends RowTable {
     private static final int CORRECTION_STRIDE = Correction.values().length * Long.BYTES;
     private static final int STRIDE = CORRECTIONS + SpaceClass.TIERS * CORRECTION_STRIDE;
 
-    /** The table came with the third level of the rules. */
+    /** Row length by feature level. The table was added at level 3. */
     private static final int[] ROW_LENGTHS = {0, 0, CORRECTIONS, STRIDE};
 
-    /** Where the plan departs from what sums say of a chunk. */
+    /** The fields that adjust the plan computed from totals, per chunk and tier. */
     public enum Correction {
-        /** What it held beyond its target when no move was left, bytes; negative: less. */
+        /** The chunk's load minus its computed target when balance settled, in bytes. */
         OFFSET,
-        /** 1: it gives in this run; -1: it gains; 0: not decided. */
+        /** 1 if the chunk is a source in this run, -1 if it is a destination, or 0 if undecided. */
         DIRECTION,
-        /** Whether what leaves it frees space for a drain. */
+        /** Whether moves off the chunk free space for a drain. */
         FREES_SPACE
     }
 
     public enum OfChunk {
         IS_LEFT_OUT,
-        /** Moves off it that were refused. */
+        /** The number of refused moves off the chunk. */
         REFUSALS,
         REFUSED_RESULT,
         REFUSED_REASON
     }
 
-    /** Times are milliseconds of the clock without Stowage's own pauses. */
+    /** The fields per chunk and tier. Times are milliseconds of log time without Stowage's own pauses. */
     public enum OfTier {
-        /** The {@link ChunkLoads load} below which it gains by moves: its target, or near that. */
+        /** The {@link ChunkLoads load} below which the chunk receives moves, usually at or near its target. */
         TARGET,
-        /** Of its segments, the share of nominal bytes that is not stored, parts per million. */
+        /** The unwritten share of the chunk's nominal bytes. */
         SPARSE_PPM,
-        /** The same of the thin segments of its pool. */
+        /** The unwritten share of the nominal thin bytes in the chunk's pool. */
         THIN_SPARSE_PPM,
-        /** Nominal bytes of moves off it that were granted, and that no report or delta has confirmed. */
+        /** Nominal bytes of granted moves off the chunk that no report or delta has confirmed. */
         LEAVING,
-        /** The same of older ones, which are forgotten next: they have failed. */
+        /** The older generation of {@link #LEAVING}, which is presumed failed at the next expiry. */
         LEAVING_AGED,
-        /** Nominal bytes that this plan shares out among the extent managers. */
+        /** Nominal bytes of moves off the chunk that this plan divides among the extent managers. */
         OUT,
-        /** Nominal bytes that should leave by this plan, and have not been granted. */
+        /** Nominal bytes that should move off the chunk in this plan and are not granted yet. */
         OUT_LEFT,
-        /** Nominal bytes of the extent managers among which these are shared. */
+        /** Nominal bytes on the chunk of the extent managers that accept moves. */
         HOLDINGS,
-        /** Holdings of those that have got their share. */
+        /** The part of {@link #HOLDINGS} whose owners have received their share of moves. */
         WALKED,
-        /** Their shares. */
+        /** The sum of the shares sent so far, in nominal bytes. */
         GIVEN,
-        /** When its removal began; 0: it is not REMOVING. */
+        /** When the chunk's drain began, or 0 if it is not REMOVING. */
         DRAIN_SINCE,
-        /** Nominal bytes that it had then. */
+        /** The chunk's nominal bytes when its drain began. */
         DRAIN_BYTES,
-        /** When something last left it since. */
+        /** When the drain last made progress. */
         DRAINED_AT
     }
 
-    /** Takes the memory for so many chunks. */
+    /** Allocates the table for up to {@code capacity} chunks. */
     public PlanTable(final TableMemory memory, final int capacity) {
         super(memory, "plan", ROW_LENGTHS, capacity);
     }
@@ -105,19 +106,19 @@ public final class PlanTable extends RowTable {
         set(chunk, tier, field, get(chunk, tier, field) + delta);
     }
 
-    /** Nominal bytes that are on their way off a chunk. */
+    /** Returns the nominal bytes of all unconfirmed moves off the chunk. */
     public long leaving(final int chunk, final int tier) {
         return get(chunk, tier, OfTier.LEAVING) + get(chunk, tier, OfTier.LEAVING_AGED);
     }
 
-    /** A chunk goes. */
+    /** Clears the row of a removed chunk. */
     public void forgetChunk(final int chunk) {
         if (chunk < highWater()) {
             buffer.setMemory(offset(chunk), STRIDE, (byte) 0);
         }
     }
 
-    /** Drops the rows of chunks that are gone, at the end. */
+    /** Drops trailing rows of removed chunks, so that at most {@code chunks} remain. */
     public void trimTo(final int chunks) {
         while (highWater() > chunks) {
             dropLast();

@@ -7,12 +7,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Storage pools; an allocation happens inside one.
+ * Stores the pools, with their balance state and modes. An extent stays within one pool.
  *
  * <pre>
- *  0 id   4 chunks   8 name (64)   72 segments of the widest extent, a tier   74 of the narrowest; 0: as the widest
- *  from level 3 of the rules on: 80 the {@link Run} of each tier, 8 bytes a field
- *  from level 4 on: the {@link Feedback} of each tier, then the {@link Mode}s
+ *  0 id   4 chunks   8 name (64)   72 for each tier: largest width u16 | smallest width u16 (0: as the largest)
+ *  from feature level 3 on: 80 the {@link Run} of each tier, 8 bytes per field
+ *  from level 4 on: the {@link Feedback} of each tier, the {@link Mode}s, then the elevate correction
  * </pre>
  */
 public final class PoolTable extends RowTable {
@@ -30,85 +30,88 @@ public final class PoolTable extends RowTable {
     private static final int ELEVATE_CORRECTION = MODES + Mode.values().length * MODE_STRIDE;
     private static final int[] ROW_LENGTHS = {RUNS, RUNS, FEEDBACK, ELEVATE_CORRECTION + Long.BYTES};
 
-    /** The modes of a pool. Each has a step, and the time of its last change by the clock without pauses. */
+    /**
+     * The modes of a pool. Each stores its current value (its step), and the time of its last change without Stowage's
+     * own pauses.
+     */
     public enum Mode {
         /** The value of a {@code MigrateStrategy}. */
         MIGRATE_CAPACITY,
         MIGRATE_PERFORMANCE,
-        /** The value of a {@code DrainMode}. */
+        /** The sink mode, as the value of a {@code DrainMode}. */
         DRAIN,
         /** As in {@link SteeringTable.Field#ELEVATE}. */
         ELEVATE;
 
-        /** The order of moves in a tier. */
+        /** Returns the migrate mode of a tier, which determines the order of moves. */
         public static Mode migrate(final int tier) {
             return tier == SpaceClass.CAPACITY ? MIGRATE_CAPACITY : MIGRATE_PERFORMANCE;
         }
     }
 
-    /** What the planner of a tier has learned from the moves that were asked for. */
+    /** The fields in which the planner tracks the outcomes of requested moves, per tier. */
     public enum Feedback {
-        /** Hash of the chunks and their roles, for which it holds. */
+        /** A hash of the chunks and their roles. The search state is valid only while it is unchanged. */
         LAYOUT,
-        /** Whether balance takes any move to an emptier chunk, whatever the targets. */
+        /** Whether balance accepts any move to an emptier chunk, regardless of the targets. */
         IS_SEARCHING,
-        /** So much emptier that chunk has to stay, parts per million. */
+        /** During a search, how much emptier than the source a destination must remain. */
         MARGIN_PPM,
-        /** When the search ended, by the clock without pauses; 0: it has not. */
+        /** When the search ended, in milliseconds without Stowage's own pauses, or 0 if the tier is not settled. */
         SETTLED_AT,
-        /** Whether a move for balance was granted since the last plan, or waited for a slot. */
+        /** Whether a balance move has been granted, or has waited for a slot, since the last plan. */
         HAS_PROGRESS,
-        /** Whether one found no destination since. */
+        /** Whether a balance move has found no destination since the last plan. */
         HAS_REFUSAL,
-        /** Plans in a row with refusals and no progress. */
+        /** Consecutive plans with refusals and no progress. */
         FRUITLESS_PLANS,
-        /** Plans in a row in which thin data was uneven again, but not by much. */
+        /** Consecutive plans in which settled thin data was moderately uneven. */
         UNEVEN_PLANS,
         /** The largest segment of a drain that found no destination since the last plan, nominal bytes. */
         UNPLACED_BYTES,
         /** Whether the last plan freed space for a drain. */
         IS_FREEING,
-        /** Whether such a move was granted since, or waited for a slot. */
+        /**
+         * Whether a move that frees space for a drain has been granted, or has waited for a slot, since the last plan.
+         */
         HAS_FREED,
-        /** Whether such moves may lower the spread. */
+        /** Whether moves that free space for a drain may reduce the spread. */
         MAY_LOWER_SPREAD
     }
 
-    /** How the balance of a tier goes. */
+    /** The fields that track a tier's current balance run. */
     public enum Run {
         IS_RUNNING,
-        /** When it started, by the clock of balance, milliseconds. */
+        /**
+         * When the run started, in milliseconds of the balance clock, which stops while balance is paused or outside
+         * its window.
+         */
         SINCE,
-        /** When something last moved, by the same clock. */
+        /** When the run last made progress, on the same clock as {@link #SINCE}. */
         MOVED_AT,
-        /** Since it started, as stored. */
+        /** The stored bytes moved since the run started. */
         MOVED_BYTES,
-        /** When unconfirmed moves last aged, by the clock without pauses. */
+        /** When unconfirmed moves were last aged, in milliseconds without Stowage's own pauses. */
         AGED_AT
     }
 
     private final LongIndex byId;
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity pools at most.
-     */
+    /** Allocates the table for up to {@code capacity} pools. */
     public PoolTable(final TableMemory memory, final int capacity) {
         super(memory, "pools", ROW_LENGTHS, capacity);
         byId = new LongIndex(memory, capacity);
     }
 
-    /** Finds a pool: its row, or {@link #NONE}. */
+    /** Returns the row of the pool with this ID, or {@link #NONE}. */
     public int findById(final int id) {
         return byId.find(id);
     }
 
     /**
-     * Finds a pool by name: pools are few, so their rows are compared one by one.
+     * Returns the row of the pool with this name, or {@link #NONE}. Pools are few, so the search is linear.
      *
-     * @param isTyped whether it may have other blanks around it than the pool's, where none has just this name.
-     * @return its row, or {@link #NONE}.
+     * @param isTyped whether to ignore surrounding spaces if there is no exact match.
      */
     public int findByName(final DirectBuffer name, final int nameOffset, final boolean isTyped) {
         int alike = NONE;
@@ -123,7 +126,7 @@ public final class PoolTable extends RowTable {
         return alike;
     }
 
-    /** A pool whose name differs in blanks and case alone. */
+    /** Returns the row of a pool whose name differs only in spaces and letter case, or {@link #NONE}. */
     public int findSimilar(final DirectBuffer name, final int nameOffset) {
         for (int row = 0; row < highWater(); row++) {
             if (isUsed(row) && Names.areSimilar(buffer, offset(row) + NAME, name, nameOffset)) {
@@ -146,7 +149,6 @@ public final class PoolTable extends RowTable {
         give(row);
     }
 
-    /** Rebuilds what is derived from the rows. */
     public void rebuildIndex() {
         byId.clear();
         for (int row = 0; row < highWater(); row++) {
@@ -156,51 +158,39 @@ public final class PoolTable extends RowTable {
         }
     }
 
-    /** Whether a row holds a pool: false for a free row. */
+    /** Returns whether the row holds a pool. */
     public boolean isUsed(final int row) {
         return buffer.getByte(offset(row) + NAME) != 0;
     }
 
-    /** Id of a pool. */
     public int id(final int row) {
         return buffer.getInt(offset(row) + ID);
     }
 
-    /** Chunks in a pool. */
+    /** Returns the number of chunks in the pool. */
     public int chunks(final int row) {
         return buffer.getInt(offset(row) + CHUNKS);
     }
 
-    /**
-     * Notes a chunk that came or went.
-     *
-     * @param delta 1 or -1.
-     */
     public void addChunks(final int row, final int delta) {
         buffer.putInt(offset(row) + CHUNKS, chunks(row) + delta);
     }
 
-    /** Segments of the widest extent that was ever granted: how many, temporary ones not counted; 0: none was granted. */
+    /** Returns the largest width granted at feature levels 1 and 2, not counting temporary replicas, or 0 if none. */
     public int width(final int row, final int tier) {
         return buffer.getShort(offset(row) + WIDTH + tier * Integer.BYTES);
     }
 
-    /** Notes an extent that is wider than any before. */
     public void width(final int row, final int tier, final int width) {
         buffer.putShort(offset(row) + WIDTH + tier * Integer.BYTES, (short) width);
     }
 
-    /**
-     * Segments of the narrowest extent that was ever granted, those of a single segment not counted.
-     *
-     * @return how many; as many as the widest has where no other is known.
-     */
+    /** Returns the smallest width above 1 granted at feature level 2, or the largest width if no other is known. */
     public int narrowest(final int row, final int tier) {
         final int narrowest = buffer.getShort(offset(row) + WIDTH + tier * Integer.BYTES + NARROWEST);
         return narrowest == 0 ? width(row, tier) : narrowest;
     }
 
-    /** Notes the narrowest extent. */
     public void narrowest(final int row, final int tier, final int width) {
         buffer.putShort(offset(row) + WIDTH + tier * Integer.BYTES + NARROWEST, (short)
                 (width == width(row, tier) ? 0 : width));
@@ -256,7 +246,6 @@ public final class PoolTable extends RowTable {
         buffer.putLong(offset(row) + ELEVATE_CORRECTION, bytes);
     }
 
-    /** Writes a pool's name. */
     public void copyName(final int row, final MutableDirectBuffer target, final int offset) {
         target.putBytes(offset, buffer, offset(row) + NAME, Names.LENGTH);
     }

@@ -4,11 +4,12 @@ import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
 
 /**
- * Who probes whom: the nodes with chunks stand in several rings, each in an order of its own that looks like chance, and each node probes the next one in every ring. So
- * each is watched by as many others as it watches, who stand anywhere, and a node that comes or goes changes little (the rings of Rapid: Suresh et al., "Stable and
- * consistent membership at scale with Rapid", 2018).
+ * Assigns the peers that each node probes. The nodes with chunks form several rings, each in a different pseudo-random
+ * order, and each node probes its successor in every ring. Each node thus has about as many probers as peers, spread
+ * over the cluster, and adding or removing a node changes little (Suresh et al., "Stable and consistent membership at
+ * scale with Rapid", 2018).
  *
- * <p>Derived from the nodes, and made anew when somebody asks after a change of the topology.
+ * <p>The rings are derived from the node table, and rebuilt on demand after a topology change.
  */
 public final class ProbeRings {
     private static final int RINGS = NodeHealthTable.PEERS;
@@ -29,12 +30,12 @@ public final class ProbeRings {
         ring = new long[nodes.capacity()];
     }
 
-    /** Other nodes were loaded. */
+    /** Forces a rebuild after a snapshot is loaded. */
     public void invalidate() {
         builtFor = NOT_BUILT;
     }
 
-    /** Follows the topology. To be called before {@link #peer}. */
+    /** Rebuilds the rings if the topology has changed. Call it before {@link #peer}. */
     public void prepare() {
         if (builtFor != cluster.topologyVersion()) {
             builtFor = cluster.topologyVersion();
@@ -59,7 +60,7 @@ public final class ProbeRings {
         }
     }
 
-    /** Whether a node probes another one in an earlier ring already. */
+    /** Returns whether the node already probes the peer in one of the first {@code rings} rings. */
     private boolean has(final int node, final int peer, final int rings) {
         for (int i = 0; i < rings; i++) {
             if (next[at(node, i)] == peer) {
@@ -84,10 +85,10 @@ public final class ProbeRings {
     }
 
     /**
-     * Whom a node probes.
+     * Returns the row of a node's peer in one ring, or {@link RowTable#NONE} if it has none or an earlier ring has the
+     * same peer.
      *
-     * @param number from 0 to {@link NodeHealthTable#PEERS} - 1.
-     * @return row of the other one, or {@link RowTable#NONE} where there is none that was not named before.
+     * @param number the ring, from 0 to {@link NodeHealthTable#PEERS} - 1.
      */
     public int peer(final int node, final int number) {
         return next[at(node, number)];

@@ -5,16 +5,16 @@ import io.stowage.engine.table.LongIndex;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * What extent managers may run without a reservation: a row for each of them, chunk and kind of command, as long as any of its figures is not zero. Rows are linked by
- * extent manager, and by what they share: the slots of a chunk, or of the whole cluster, for a kind.
+ * Stores the sink and elevate quotas: one row per extent manager, chunk and command kind, while any of its counts is
+ * non-zero. Each row is in two lists: that of its extent manager, and that of all rows that share the same limit.
  *
  * <pre>
  *   0 em row               4 kind u16 | zeros      8 chunk row + 1; 0: the whole cluster
- *  12 next + 1            16 previous + 1, of the extent manager
- *  20 next + 1            24 previous + 1, of those that share the slots     28 zeros
- *  32 number of the last change of the allowance
- *  40 bound u16 | allowance u16 | runs u16 | waits u16
- *  48 since when it waits with nothing, or has its allowance, ms
+ *  12 next + 1            16 previous + 1, in the extent manager's list
+ *  20 next + 1            24 previous + 1, in the list that shares the limit     28 zeros
+ *  32 number of the last allowance change
+ *  40 bound u16 | allowance u16 | running u16 | waiting u16
+ *  48 when it began to wait without an allowance, or received one, ms
  * </pre>
  */
 public final class QuotaTable extends LinkedRowTable {
@@ -31,7 +31,7 @@ public final class QuotaTable extends LinkedRowTable {
     private static final int SINCE = WAITS + Short.BYTES;
     private static final int STRIDE = SINCE + Long.BYTES;
 
-    /** The table came with the second level of the rules. */
+    /** Row length by feature level. The table was added at level 2. */
     private static final int[] ROW_LENGTHS = {0, STRIDE};
 
     private static final int KIND_BITS = 2;
@@ -40,14 +40,10 @@ public final class QuotaTable extends LinkedRowTable {
     private final Links sharing;
     private final LongIndex byKey;
 
-    /** First row of those that share slots. */
+    /** Maps each shared limit to the head of its list. */
     private final LongIndex heads;
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity rows at most.
-     */
+    /** Allocates the table for up to {@code capacity} rows. */
     public QuotaTable(final TableMemory memory, final int capacity) {
         super(memory, "quotas", ROW_LENGTHS, capacity, LINKS);
         sharing = new Links(SHARING);
@@ -55,7 +51,10 @@ public final class QuotaTable extends LinkedRowTable {
         heads = new LongIndex(memory, capacity);
     }
 
-    /** Which slots: of a chunk, or {@link #NONE} for the whole cluster, for a kind of command. */
+    /**
+     * Returns the key of a shared limit: a command kind on a chunk, or on the whole cluster if the chunk is
+     * {@link #NONE}.
+     */
     private static long slots(final int chunk, final int kind) {
         return (long) (chunk + 1) << KIND_BITS | kind;
     }
@@ -68,7 +67,10 @@ public final class QuotaTable extends LinkedRowTable {
         return byKey.find(key(em, chunk, kind));
     }
 
-    /** First of those that share slots, or {@link #NONE}; {@link #nextSharing} leads on. */
+    /**
+     * Returns the first row that shares the limit of a chunk and kind, or {@link #NONE}. Continue with
+     * {@link #nextSharing}.
+     */
     public int firstSharing(final int chunk, final int kind) {
         return heads.find(slots(chunk, kind));
     }
@@ -110,7 +112,7 @@ public final class QuotaTable extends LinkedRowTable {
         give(row);
     }
 
-    /** Fills the gaps between the rows. */
+    /** Compacts the table by moving rows into gaps, and updates their links. */
     public void pack(final ExtentManagerTable ems) {
         pack(row -> {
             if (relink(row)) {
@@ -120,7 +122,6 @@ public final class QuotaTable extends LinkedRowTable {
         });
     }
 
-    /** Rebuilds what is derived from the rows. */
     public void rebuildIndex(final ExtentManagerTable ems) {
         byKey.clear();
         heads.clear();
@@ -134,7 +135,7 @@ public final class QuotaTable extends LinkedRowTable {
         }
     }
 
-    /** Tells all of them. */
+    /** Passes every quota to the visitor, grouped by extent manager. */
     public void visit(final ExtentManagerTable ems, final ChunkTable chunks, final QuotaVisitor visitor) {
         for (int em = 0; em < ems.highWater(); em++) {
             for (int row = ems.isUsed(em) ? ems.firstQuota(em) : NONE; row != NONE; row = next(row)) {
@@ -152,17 +153,19 @@ public final class QuotaTable extends LinkedRowTable {
         return buffer.getInt(offset(row) + KIND);
     }
 
-    /** Row of the chunk, or {@link #NONE} for the whole cluster. */
+    /** Returns the chunk's row, or {@link #NONE} for a cluster-wide quota. */
     public int chunk(final int row) {
         return buffer.getInt(offset(row) + CHUNK) - 1;
     }
 
-    /** Number of the last change of the allowance. */
+    /** Returns the number of the last allowance change. */
     public long change(final int row) {
         return buffer.getLong(offset(row) + CHANGE);
     }
 
-    /** The most commands that the extent manager may be running, whatever of the messages between it and us has arrived. */
+    /**
+     * Returns the most commands that the extent manager can be running, whichever allowance messages it has received.
+     */
     public int bound(final int row) {
         return figure(row, BOUND);
     }
@@ -171,7 +174,7 @@ public final class QuotaTable extends LinkedRowTable {
         figure(row, BOUND, commands);
     }
 
-    /** Commands that it is to run, once it has heard so. */
+    /** Returns how many commands the extent manager may run once it has received the last change. */
     public int allowance(final int row) {
         return figure(row, ALLOWANCE);
     }
@@ -181,17 +184,20 @@ public final class QuotaTable extends LinkedRowTable {
         buffer.putLong(offset(row) + CHANGE, change);
     }
 
-    /** Takes back what it gave up by itself: no news to it. */
+    /**
+     * Lowers the allowance to what the extent manager has voluntarily kept. This needs no change number or
+     * notification.
+     */
     public void givenUp(final int row, final int commands) {
         figure(row, ALLOWANCE, commands);
     }
 
-    /** Commands that it ran when it reported last. */
+    /** Returns the running commands in the extent manager's last heartbeat. */
     public int runs(final int row) {
         return figure(row, RUNS);
     }
 
-    /** Commands that waited for a slot then. */
+    /** Returns the commands waiting for a slot in the extent manager's last heartbeat. */
     public int waits(final int row) {
         return figure(row, WAITS);
     }

@@ -7,8 +7,8 @@ import io.stowage.engine.table.TableMemory;
 import java.util.Arrays;
 
 /**
- * Repositions that run, and the slots that they hold: one at the destination and one at each source that is read. Those of an extent manager are linked,
- * the newest first, which is that with the highest number.
+ * Stores the running repositions, each of which holds a slot on its destination and on every source that it reads. Each
+ * extent manager's rows are linked, with the newest (highest number) first.
  *
  * <pre>
  *   0 number               8 space version of the request
@@ -27,27 +27,22 @@ public final class RepositionTable extends LinkedRowTable {
     private static final int SOURCES = SOURCE_COUNT + Integer.BYTES;
     private static final int STRIDE = SOURCES + (Limits.MAX_SEGMENTS_PER_EXTENT + 1) * Integer.BYTES;
 
-    /** The table came with the second level of the rules. */
+    /** Row length by feature level. The table was added at level 2. */
     private static final int[] ROW_LENGTHS = {0, STRIDE};
 
     private final LongIndex byNumber;
 
-    /** For each extent manager how many it runs: derived from the rows. */
+    /** The number of running repositions per extent manager, derived from the rows. */
     private final int[] counts;
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity repositions at most.
-     * @param ems      extent managers at most.
-     */
+    /** Allocates the table for up to {@code capacity} repositions and {@code ems} extent managers. */
     public RepositionTable(final TableMemory memory, final int capacity, final int ems) {
         super(memory, "repositions", ROW_LENGTHS, capacity, LINKS);
         byNumber = new LongIndex(memory, capacity);
         counts = new int[ems];
     }
 
-    /** Repositions that an extent manager runs. */
+    /** Returns the number of the extent manager's running repositions. */
     public int countOf(final int em) {
         return counts[em];
     }
@@ -56,7 +51,7 @@ public final class RepositionTable extends LinkedRowTable {
         return byNumber.find(number);
     }
 
-    /** Takes no slots yet: {@link #add} does. */
+    /** Creates a row without sources. Add them with {@link #add}, then take the slots with {@link #countSlots}. */
     public int create(
             final ExtentManagerTable ems, final int em, final long number, final long version, final int destination) {
         final int row = take();
@@ -72,7 +67,7 @@ public final class RepositionTable extends LinkedRowTable {
         return row;
     }
 
-    /** Adds a source that is read. */
+    /** Adds a source chunk to a reposition. */
     public void add(final int row, final int source) {
         final int offset = offset(row);
         final int count = sourceCount(row);
@@ -89,7 +84,7 @@ public final class RepositionTable extends LinkedRowTable {
         give(row);
     }
 
-    /** Fills the gaps between the rows. */
+    /** Compacts the table by moving rows into gaps, and updates their links. */
     public void pack(final ExtentManagerTable ems) {
         pack(row -> {
             if (relink(row)) {
@@ -98,7 +93,7 @@ public final class RepositionTable extends LinkedRowTable {
         });
     }
 
-    /** Rebuilds what is derived from the rows. */
+    /** Rebuilds the index, the counts per extent manager and the chunks' slot counts from the rows. */
     public void rebuildIndex(final ExtentManagerTable ems, final ChunkTable chunks) {
         byNumber.clear();
         Arrays.fill(counts, 0);
@@ -111,7 +106,7 @@ public final class RepositionTable extends LinkedRowTable {
         }
     }
 
-    /** Tells all of them. */
+    /** Passes every reposition to the visitor, grouped by extent manager. */
     public void visit(final ExtentManagerTable ems, final ChunkTable chunks, final RepositionVisitor visitor) {
         for (int em = 0; em < ems.highWater(); em++) {
             for (int row = ems.isUsed(em) ? ems.firstReposition(em) : NONE; row != NONE; row = next(row)) {
@@ -124,7 +119,7 @@ public final class RepositionTable extends LinkedRowTable {
         }
     }
 
-    /** Counts the slots of a reposition at its chunks, or no longer. */
+    /** Adds {@code delta} to the slots in use on a reposition's destination and sources. */
     public void countSlots(final ChunkTable chunks, final int row, final int delta) {
         chunks.addSlots(destination(row), delta);
         for (int i = 0; i < sourceCount(row); i++) {
@@ -136,7 +131,7 @@ public final class RepositionTable extends LinkedRowTable {
         return buffer.getLong(offset(row) + NUMBER);
     }
 
-    /** Space version of the request that was granted. */
+    /** Returns the space version under which the reposition was granted. */
     public long version(final int row) {
         return buffer.getLong(offset(row) + VERSION);
     }

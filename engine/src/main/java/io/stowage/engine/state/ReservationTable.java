@@ -4,9 +4,9 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Space promised and not yet reported: {@code pending[v]} of chapter "space versions", one row for each extent manager,
- * open version, chunk and space class; the rows of one version are linked, so that a report drops them together. What a
- * reservation changes never lies across two cache lines.
+ * Stores the reservations that no report covers yet: one row per extent manager, open space version, chunk and space
+ * class. The rows of a version are linked, so that a report can drop them together. The fields that an allocation
+ * changes never span two cache lines.
  *
  * <pre>
  *   0 em row      4 version slot   8 chunk row     12 class
@@ -28,11 +28,7 @@ public final class ReservationTable extends LinkedRowTable {
 
     private final SpaceIndex byKey;
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity rows at most.
-     */
+    /** Allocates the table for up to {@code capacity} rows. */
     public ReservationTable(final TableMemory memory, final int capacity) {
         super(memory, "reservations", STRIDE, capacity, LINKS);
         byKey = new SpaceIndex(memory, capacity);
@@ -42,7 +38,7 @@ public final class ReservationTable extends LinkedRowTable {
         return byKey.find(SpaceIndex.key(em, slot, chunk, spaceClass));
     }
 
-    /** Makes a row at the head of a version's list; the caller keeps the head. */
+    /** Creates a row at the head of a version's list. The caller must store it as the new head. */
     public int create(final int em, final int slot, final int chunk, final int spaceClass, final int head) {
         final int row = take();
         final int offset = offset(row);
@@ -65,7 +61,7 @@ public final class ReservationTable extends LinkedRowTable {
         return row == head ? next : head;
     }
 
-    /** Fills the gaps between the rows. */
+    /** Compacts the table by moving rows into gaps, and updates their links. */
     public void pack(final ExtentManagerTable ems) {
         pack(row -> {
             if (relink(row)) {
@@ -74,7 +70,6 @@ public final class ReservationTable extends LinkedRowTable {
         });
     }
 
-    /** Rebuilds what is derived from the rows. */
     public void rebuildIndex(final ExtentManagerTable ems) {
         byKey.clear();
         for (int em = 0; em < ems.highWater(); em++) {
@@ -98,7 +93,7 @@ public final class ReservationTable extends LinkedRowTable {
         return buffer.getLong(offset(row) + BYTES);
     }
 
-    /** Loads what a reservation is going to change; of no row the first, so that no branch waits for which it is. */
+    /** Reads a row to bring it into the CPU cache. For {@link #NONE} it reads row 0, which avoids a branch. */
     public long touch(final int row) {
         return bytes(row & ~(row >> (Integer.SIZE - 1)));
     }

@@ -4,8 +4,8 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * What a reservation changes of the space of every chunk, for one tier; a row has the number of its chunk's row. All that a
- * decision counts of a chunk then lies in one cache line: beside the other terms it would lie in several.
+ * Stores the space terms that reservations change, for one tier of every chunk. They are separate from the other terms
+ * so that a decision touches one cache line per chunk. Rows match those of the chunk table.
  *
  * <pre>
  *  NORMAL, then PRIORITIZED, 32 bytes each
@@ -13,7 +13,7 @@ import io.stowage.engine.table.TableMemory;
  * </pre>
  */
 public final class ReservedSpaceTable extends RowTable {
-    /** The terms kept here are those with the lowest numbers, up to this one. */
+    /** The number of terms stored here, which are those with the lowest numbers. */
     public static final int TERMS = Term.THICK + 1;
 
     private static final int ALLOCATED = 0;

@@ -10,45 +10,74 @@ import io.stowage.codecs.ReportSpreadDecoder;
 import io.stowage.codecs.Role;
 
 /**
- * By which rules a log is decided. A log decides again whenever it is replayed: code that decides otherwise than a released version, changes state
- * that it left alone, or answers otherwise, does so from its own level on and keeps the old way below.
+ * Defines the feature levels, which version the engine's decision rules and storage formats. Replaying a log repeats
+ * its decisions, so any change to a released version's decisions, state or replies must apply only from a new level on,
+ * and keep the old behaviour below it.
  *
- * <p>The level is a part of the state. An entry of the log raises it, nothing lowers it. The newest one may still change as long as no released version
- * knows it.
+ * <p>The level is part of the state. A log entry raises it, and it is never lowered. The newest level may still change
+ * until it is released.
  */
 public final class RulesLevel {
-    /** Version 0.1. A log that names no level has this one. */
+    /** Version 0.1, and the level at which every log starts. */
     public static final int V0_1 = 1;
 
     /**
-     * Version 0.2. What is counted of thin segments in a tier that a chunk no longer offers goes with them. The first report of a restarted extent manager settles all that it had reserved before,
-     * whatever the space version. Keepalives that change nothing are no entries of their own. What is silent in maintenance, or together with many others for less than a configured time,
-     * is not LOST, and gets its own delay afterwards. A shard is moved by reading it. Addresses of nobody are refused. A delta or give-back that comes again is not
-     * counted again. Reports that do not fit side by side take turns. Repositions whose sender tells when they end hold slots, and what needs no reservation has quotas. Nodes
-     * are isolated for a poor network, and capabilities are enabled.
+     * Version 0.2.
+     *
+     * <ul>
+     *   <li>Thin usage on a tier that a chunk no longer offers shrinks with its reported segments.
+     *   <li>A restarted extent manager's first report drops all its earlier reservations, whatever their version.
+     *   <li>Keepalives that change nothing get no log entry of their own.
+     *   <li>Maintenance, or a mass failure for a configured time, postpones LOST; the full delay starts afterwards.
+     *   <li>A moved shard is read from its own chunk.
+     *   <li>IP addresses that cannot identify a host are refused.
+     *   <li>Duplicate deltas and releases are applied once.
+     *   <li>Concurrent reports that do not all fit take turns.
+     *   <li>Repositions hold slots if their sender reports their end. Sinks and elevates have quotas.
+     *   <li>Nodes with a degraded network are isolated, and capabilities are enabled.
+     * </ul>
      */
     public static final int V0_2 = 2;
 
     /**
-     * Version 0.3. New data is refused for a rebuild at a bound that follows from registered disks alone. A chunk is known by the id on its disk, and a node may change its address.
-     * A chunk whose disk is gone is LOST at once, and one that was never heard from falls silent. Capabilities that 0.1 only wrote down shut nobody out.
-     * A shard is not rebuilt from fewer than k others. A silent extent manager's slots come back, and a lowered limit of commands holds at once. No node is isolated that
-     * cannot be spared. A rebuilt segment goes to the chunk that it prefers, whatever its load. One silent node is no mass failure.
-     * Pools are balanced, and modes follow the load. A move comes after every rebuild, goes to the emptiest chunk, and never lowers the spread unless its chunk leaves.
-     * A chunk with a poor disk or link has a lower weight, and one that fails is emptied.
+     * Version 0.3.
+     *
+     * <ul>
+     *   <li>The rebuild headroom depends on the registered disks rather than their usage or health.
+     *   <li>A chunk is identified by the ID on its disk, and a node may change its address.
+     *   <li>A chunk whose disk is gone is LOST at once, and one that never sends a keepalive times out.
+     *   <li>Capabilities reported by version 0.1 are not enabled, and so lock out no client.
+     *   <li>Rebuilding a shard requires k sources.
+     *   <li>An unresponsive extent manager's slots expire, and a lowered quota limit applies at once.
+     *   <li>A node that placement needs is not isolated.
+     *   <li>A rebuilt segment goes to its preferred chunk regardless of load.
+     *   <li>One unresponsive node is not a mass failure.
+     *   <li>Pools are balanced, and modes depend on usage.
+     *   <li>Moves yield to rebuilds, go to the emptiest chunk, and reduce spread only in an evacuation.
+     *   <li>A chunk with a degraded disk or link gets a lower weight, and a failing one is emptied.
+     * </ul>
      */
     public static final int V0_3 = 3;
 
     /**
-     * Version 0.4. Extent managers report what their extents survive, and answer stop checks. Moves may have the goal of a better spread. Balance waits for
-     * rebuilds and for such moves.
-     * A drain waits for an unavailable chunk that would keep the spread, and its preview counts the free space of each rack and zone. Zone and
-     * spread decide among critical hosts. A reported extent width counts although it was never granted.
-     * A failing disk is emptied wherever the spread allows, and the health budget limits how many are at once. I/O errors count, a missing measurement does not.
-     * Targets respect every width in use, and balance learns from refusals which it cannot reach. Full chunks free space for a drain, whose feasibility may be unknown.
-     * A reposition of a segment larger than an extent finds any chunk with enough free space.
-     * Reports may count prefetched placements, as a term of their own.
-     * The service manager registers nodes and sets maintenance, and is notified of maintenance and of a stable topology.
+     * Version 0.4.
+     *
+     * <ul>
+     *   <li>Extent managers send spread reports and answer stop checks.
+     *   <li>Moves can repair spread. Balance waits for them and for rebuilds.
+     *   <li>A drain waits for an unavailable chunk that would preserve the spread, and its preview counts the free
+     *       space of each rack and zone.
+     *   <li>Preferred zone and spread decide among critical hosts.
+     *   <li>A reported extent width counts even if it was never granted.
+     *   <li>A failing disk is emptied wherever the spread allows, and the health budget limits how many are emptied at
+     *       once. I/O errors lower the score, and a missing measurement does not raise it.
+     *   <li>Balance targets respect every width in use, and refusals reveal unreachable ones.
+     *   <li>Full chunks free space for a drain, whose feasibility may be unknown.
+     *   <li>A reposition of a segment larger than an extent finds any chunk with enough free space.
+     *   <li>Reports may list prefetched placements, which have their own accounting term.
+     *   <li>The service manager can register nodes and set maintenance, and is notified of maintenance and of a stable
+     *       topology.
+     * </ul>
      */
     public static final int V0_4 = 4;
 
@@ -58,7 +87,7 @@ public final class RulesLevel {
      */
     public static final int V0_5 = 5;
 
-    /** The newest level that this program knows. */
+    /** The highest level that this build supports. */
     public static final int NEWEST = V0_5;
 
     private static final int[] RELEASES = {version(0, 1), version(0, 2), version(0, 3), version(0, 4), version(0, 5)};
@@ -66,20 +95,18 @@ public final class RulesLevel {
     private RulesLevel() {}
 
     /**
-     * The first version that knows a level.
+     * Returns the first release that supports a level, as major x 65,536 + minor.
      *
      * @param level from {@link #V0_1} to {@link #NEWEST}.
-     * @return major x 65,536 + minor.
      */
     public static int release(final int level) {
         return RELEASES[level - 1];
     }
 
     /**
-     * A version as people write it.
+     * Formats a release number, for example as {@code 0.2}.
      *
      * @param release major x 65,536 + minor.
-     * @return as in {@code 0.2}.
      */
     public static String releaseText(final int release) {
         return (release >>> Short.SIZE) + "." + (release & 0xFFFF);
@@ -90,8 +117,8 @@ public final class RulesLevel {
     }
 
     /**
-     * The level from which on a member of a cluster takes a command into its log. Below it an older member may be among them, which does not know the command:
-     * all have to leave it out alike.
+     * Returns the level from which cluster members accept a command into their logs. Below it, an older member may not
+     * know the command, so all must omit it.
      */
     public static int ofCommand(final int templateId) {
         return switch (templateId) {
@@ -102,7 +129,10 @@ public final class RulesLevel {
         };
     }
 
-    /** The level from which a member accepts a command from a role. Below it, an older member would refuse the command as not authorised. */
+    /**
+     * Returns the level from which a member accepts a command from a role. Below it, an older member would refuse the
+     * command as not authorised.
+     */
     public static int ofPermission(final Role role, final int templateId) {
         return role == Role.SERVICE_MANAGER
                         && (templateId == RegisterNodeDecoder.TEMPLATE_ID

@@ -4,8 +4,9 @@ import io.stowage.engine.state.ExtentManagerTable.Safety;
 import io.stowage.engine.state.SteeringTable.Field;
 
 /**
- * The counter that dates what extent managers count. It rises with every change that can make a count wrong, and a count is used only if it rests on a chunk
- * listing from after the last change that concerns it. It does not exist below feature level 4, where all of these calls do nothing.
+ * A counter that shows whether spread reports and answers to stop checks are up to date. It increases with every change
+ * that can invalidate them, and a report is used only if it is based on a chunk listing from after the last relevant
+ * change. It is inactive below feature level 4.
  */
 public final class SafetyVersion {
     private final ClusterTable cluster;
@@ -13,7 +14,10 @@ public final class SafetyVersion {
     private final StopCheckTable checks;
     private final ExtentManagerTable ems;
 
-    /** Not part of the state: it is taken at the end of each log entry. */
+    /**
+     * Whether the current log entry has raised the version. It is cleared after each entry, so it is not part of the
+     * state.
+     */
     private boolean hasRisen;
 
     SafetyVersion(
@@ -27,17 +31,20 @@ public final class SafetyVersion {
         this.ems = ems;
     }
 
-    /** {@return from 1 on; 0 below feature level 4} */
+    /** {@return the current version, starting at 1, or 0 below feature level 4} */
     public long current() {
         return isOn() ? steering.get(Field.SAFETY_CHANGES) + 1 : 0;
     }
 
-    /** {@return the oldest version that a current spread report may rest on} */
+    /** {@return the lowest version on which a current spread report may be based} */
     public long reportsValidFrom() {
         return Math.max(1, steering.get(Field.REPORTS_VALID_FROM));
     }
 
-    /** The topology or the set of reachable chunks has changed: spread reports and answers to stop checks are outdated. */
+    /**
+     * Invalidates all spread reports and answers to stop checks. Call it when the topology or the set of responsive
+     * chunks changes.
+     */
     public void outdateAll() {
         if (isOn()) {
             outdateChecks();
@@ -45,7 +52,10 @@ public final class SafetyVersion {
         }
     }
 
-    /** A chunk has restarted or entered maintenance: it is still reachable, but a stop cannot rely on it. */
+    /**
+     * Invalidates only the answers to stop checks. Call it when a chunk restarts or enters maintenance: it is still
+     * reachable, but a stop cannot rely on it.
+     */
     public void outdateChecks() {
         if (isOn()) {
             raise();
@@ -57,13 +67,16 @@ public final class SafetyVersion {
         }
     }
 
-    /** A stop check has another set, or has ended. */
+    /** Increments the version without invalidating reports, for example when a stop check changes its nodes or ends. */
     public void raise() {
         steering.set(Field.SAFETY_CHANGES, steering.get(Field.SAFETY_CHANGES) + 1);
         hasRisen = true;
     }
 
-    /** An unresponsive chunk is back. It may have missed writes, which only the next heartbeat of each extent manager shows. */
+    /**
+     * Requires a new heartbeat from every extent manager after an unresponsive chunk returns. Only that shows whether
+     * the chunk missed writes.
+     */
     public void awaitHeartbeats() {
         for (int em = 0; isOn() && em < ems.highWater(); em++) {
             if (ems.isUsed(em)) {
@@ -72,7 +85,7 @@ public final class SafetyVersion {
         }
     }
 
-    /** From now on, segments of an existing extent may share a node although MIN_SPREAD is NODE. */
+    /** Records that segments of existing extents may share a node, even if MIN_SPREAD is NODE. */
     public void allowSharedNodes() {
         for (int em = 0; isOn() && em < ems.highWater(); em++) {
             if (ems.isUsed(em) && ems.hasData(em)) {

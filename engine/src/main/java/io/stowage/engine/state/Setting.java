@@ -2,15 +2,15 @@ package io.stowage.engine.state;
 
 import io.stowage.codecs.ConfigKey;
 
-/** What the cluster must agree on: key, default and range of every setting that is state in the log. */
+/** The cluster-wide settings, which are changed through the log, with their keys, defaults and ranges. */
 public enum Setting {
     /** Size of an extent, bytes. */
     EXTENT_BYTES(ConfigKey.EXTENT_BYTES, 256L << 20, 1L << 20, 1L << 40),
-    /** Grain in which a thin segment consumes space, bytes. */
+    /** The unit in which a thin segment consumes space, in bytes. */
     THIN_BLOCK_BYTES(ConfigKey.THIN_BLOCK_BYTES, 256L << 10, 4L << 10, 1L << 30),
     /** Share of a chunk that new data leaves free, parts per million. */
     HEADROOM_NEW_PPM(ConfigKey.HEADROOM_NEW_PPM, 50_000, 0, 1_000_000),
-    /** Share of a chunk that even recover and temporary replicas leave free, parts per million. */
+    /** Share of a chunk that even rebuilds and temporary replicas leave free, parts per million. */
     HEADROOM_PROTECT_PPM(ConfigKey.HEADROOM_PROTECT_PPM, 10_000, 0, 1_000_000),
     /** Share of a chunk that thin allocations may fill, parts per million. */
     THIN_WATERMARK_PPM(ConfigKey.THIN_WATERMARK_PPM, 900_000, 0, 1_000_000),
@@ -18,67 +18,72 @@ public enum Setting {
     OVERSUBSCRIPTION_PPM(ConfigKey.OVERSUBSCRIPTION_PPM, 3_000_000, 1_000_000, 1_000_000_000),
     /** Share of the performance tier that PRIORITIZED data may take, parts per million. */
     PRIORITIZED_SHARE_PPM(ConfigKey.PRIORITIZED_SHARE_PPM, 500_000, 0, 1_000_000),
-    /** Hard separation of the segments of an extent: 0 CHUNK, 1 NODE. */
+    /** The domain that two segments of an extent never share: 0 for CHUNK, 1 for NODE. */
     MIN_SPREAD(ConfigKey.MIN_SPREAD, 1, 0, 1),
-    /** Silence after which a chunk is DISCONNECTED, milliseconds. */
+    /** Time without a keepalive after which a chunk is DISCONNECTED. */
     CHUNK_SESSION_TIMEOUT_MS(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 15_000, 100, 3_600_000),
-    /** Silence after which a chunk is LOST, milliseconds. */
+    /** Time without a keepalive after which a chunk is LOST. */
     RECOVER_DELAY_MS(ConfigKey.RECOVER_DELAY_MS, 300_000, 100, 7L * 86_400_000),
-    /** Share of the chunks beyond which silence counts as a network event, parts per million. */
+    /** Share of unresponsive chunks above which a network or power outage is assumed. */
     MASS_FAILURE_SHARE_PPM(ConfigKey.MASS_FAILURE_SHARE_PPM, 200_000, 0, 1_000_000),
-    /** Chunks of one node at once beyond which silence counts as a power event; without effect from level 3 on. */
+    /**
+     * Number of unresponsive chunks on one node above which a power outage is assumed. No effect from feature level 3
+     * on.
+     */
     MASS_FAILURE_NODE_CHUNKS(ConfigKey.MASS_FAILURE_NODE_CHUNKS, 3, 1, 1_000_000),
-    /** Running repositions per chunk, as source or destination. */
+    /** Maximum concurrent repositions per chunk, as source or destination. */
     REPOSITION_LIMIT_PER_CHUNK(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, 32, 0, 65_535),
-    /** Running elevates in the cluster. */
+    /** Maximum concurrent elevates in the cluster. */
     ELEVATE_LIMIT(ConfigKey.ELEVATE_LIMIT, 16, 0, 65_535),
-    /** A gap between ticks beyond this is a pause of Stowage itself, milliseconds. */
+    /** A longer gap between ticks counts as a pause of Stowage itself. */
     TICK_GAP_MS(ConfigKey.TICK_GAP_MS, 5_000, 100, 3_600_000),
     /** The topology counts as stable when unchanged for this long, milliseconds. */
     TOPOLOGY_STABLE_MS(ConfigKey.TOPOLOGY_STABLE_MS, 300_000, 0, 86_400_000),
-    /** Share of a chunk up to which it is filled while others are emptier, even at the cost of spread, parts per million. */
+    /** Usage above which a chunk is only a last resort, even if avoiding it reduces the spread. */
     HIGH_WATER_PPM(ConfigKey.HIGH_WATER_PPM, 900_000, 0, 1_000_000),
-    /** Share of a chunk up to which it is taken because it is preferred, parts per million. */
+    /** The highest usage at which a preferred or local chunk is chosen. */
     LOCALITY_LOAD_PPM(ConfigKey.LOCALITY_LOAD_PPM, 700_000, 0, 1_000_000),
-    /** Share of a tier up to which thin segments are placed by what is allocated alone, parts per million. */
+    /** Usage of a pool's tier up to which thin placement compares only allocated space, and not nominal size. */
     THIN_AMPLE_PPM(ConfigKey.THIN_AMPLE_PPM, 600_000, 0, 1_000_000),
-    /** Domain whose loss new data leaves room to rebuild: 0 none, 1 chunk, 2 node, 3 brick, 4 rack. */
+    /** The domain for whose rebuild new data leaves free space: 0 none, 1 chunk, 2 node, 3 brick, 4 rack. */
     REBUILD_HEADROOM(ConfigKey.REBUILD_HEADROOM, 1, 0, 4),
-    /** Candidates that are drawn for a segment. */
+    /** The number of random candidates compared for each segment. */
     PLACEMENT_CHOICES(ConfigKey.PLACEMENT_CHOICES, 2, 1, 8),
-    /** How long a failure of many chunks at once keeps them from being LOST, milliseconds. */
+    /** The longest that a mass failure postpones the recovery delay. */
     MASS_FAILURE_HOLD_MS(ConfigKey.MASS_FAILURE_HOLD_MS, 1_800_000, 0, 30L * 86_400_000, RulesLevel.V0_2),
-    /** Running sinks per lease owner. */
+    /** Maximum concurrent sinks per lease owner. */
     SINK_LIMIT_PER_CHUNK(ConfigKey.SINK_LIMIT_PER_CHUNK, 8, 0, 65_535, RulesLevel.V0_2),
-    /** Share of the nodes that may be isolated for a poor network, parts per million. */
+    /** Maximum share of the nodes that may be isolated for a degraded network. */
     SUBHEALTH_SHARE_PPM(ConfigKey.SUBHEALTH_SHARE_PPM, 20_000, 0, 1_000_000, RulesLevel.V0_2),
-    /** Share of a pool that new data leaves for a rebuild at most, parts per million; 0: a tenth where a chunk may be lost, any share for what is larger. */
+    /**
+     * The cap on the rebuild headroom, as a share of the pool. 0 means 10 % for a chunk, and no cap for larger domains.
+     */
     REBUILD_HEADROOM_MAX_PPM(ConfigKey.REBUILD_HEADROOM_MAX_PPM, 0, 0, 1_000_000, RulesLevel.V0_3),
-    /** Silence after which an extent manager must stop what holds slots, milliseconds. */
+    /** Time without contact after which an extent manager must stop all work that holds slots. */
     EM_SESSION_TIMEOUT_MS(ConfigKey.EM_SESSION_TIMEOUT_MS, 30_000, 100, 3_600_000, RulesLevel.V0_3),
-    /** The longest that a copy runs on after that, milliseconds. */
+    /** The longest that a copy keeps running after its extent manager's session has timed out. */
     COPY_DEADLINE_MS(ConfigKey.COPY_DEADLINE_MS, 120_000, 0, 7L * 86_400_000, RulesLevel.V0_3),
-    /** A move begins only where fewer repositions than this are running. */
+    /** A move starts only on chunks with fewer running repositions than this. */
     MOVE_SLOTS_PER_CHUNK(ConfigKey.MOVE_SLOTS_PER_CHUNK, 8, 0, 65_535, RulesLevel.V0_3),
-    /** Time between two plans, milliseconds. */
+    /** Time between two balance plans. */
     BALANCE_PERIOD_MS(ConfigKey.BALANCE_PERIOD_MS, 60_000, 100, 3_600_000, RulesLevel.V0_3),
-    /** Share of its capacity by which a chunk is off its target when balance starts, parts per million. */
+    /** Balance starts when a chunk deviates from its target by this share of its capacity. */
     BALANCE_START_PPM(ConfigKey.BALANCE_START_PPM, 50_000, 0, 1_000_000, RulesLevel.V0_3),
-    /** Share of its target by which a chunk is off at most when balance ends, parts per million. */
+    /** Balance ends when every chunk is within this share of its target. */
     BALANCE_END_PPM(ConfigKey.BALANCE_END_PPM, 10_000, 0, 1_000_000, RulesLevel.V0_3),
-    /** The least time before a mode is relaxed again, milliseconds. */
+    /** Minimum time after a mode change before the mode may relax. */
     MODE_STAY_MS(ConfigKey.MODE_STAY_MS, 60_000, 0, 86_400_000, RulesLevel.V0_3),
-    /** Share of the chunks whose health score may be lowered at once, parts per million. */
+    /** Share of the chunks that may have a lowered health score, or be emptied as failing, at the same time. */
     DISK_HEALTH_SHARE_PPM(ConfigKey.DISK_HEALTH_SHARE_PPM, 200_000, 0, 1_000_000, RulesLevel.V0_3),
     /** 1: balance moves nothing in a pool while rebuilds can make progress there. */
     BALANCE_WAITS_FOR_RECOVERY(ConfigKey.BALANCE_WAITS_FOR_RECOVERY, 1, 0, 1, RulesLevel.V0_4),
-    /** Fill of a pool's PERFORMANCE tier, pinned data left out, from which it sinks slowly, parts per million. */
+    /** Usage of a pool's PERFORMANCE tier, excluding pinned data, at which sink mode SLOW starts. */
     SINK_SLOW_PPM(ConfigKey.SINK_SLOW_PPM, 300_000, 0, 1_000_000, RulesLevel.V0_4),
-    /** The same for the normal pace. */
+    /** Usage of a pool's PERFORMANCE tier, excluding pinned data, at which sink mode NORMAL starts. */
     SINK_NORMAL_PPM(ConfigKey.SINK_NORMAL_PPM, 600_000, 0, 1_000_000, RulesLevel.V0_4),
-    /** Fill of that tier, pinned data included, from which everything else sinks, parts per million. */
+    /** Usage of a pool's PERFORMANCE tier, including pinned data, at which sink mode FAST starts. */
     SINK_FAST_PPM(ConfigKey.SINK_FAST_PPM, 800_000, 0, 1_000_000, RulesLevel.V0_4),
-    /** Fill of that tier up to which extents are elevated, parts per million. */
+    /** Usage of a pool's PERFORMANCE tier up to which extents are elevated. */
     ELEVATE_LOAD_PPM(ConfigKey.ELEVATE_LOAD_PPM, 700_000, 0, 1_000_000, RulesLevel.V0_4),
     /** The longest that reservations wait for space reports after a restore, milliseconds. */
     RESTORE_WAIT_MS(ConfigKey.RESTORE_WAIT_MS, 60_000, 0, 86_400_000, RulesLevel.V0_5);
@@ -103,32 +108,29 @@ public enum Setting {
         this.since = since;
     }
 
-    /** Finds a setting: the setting, or null where there is none. */
+    /** Returns the setting with this {@code ConfigKey} code, or null if there is none. */
     public static @org.jspecify.annotations.Nullable Setting ofCode(final int code) {
         return code > 0 && code <= BY_CODE.length ? BY_CODE[code - 1] : null;
     }
 
-    /** Whether there is such a setting at a level of the rules: false below the level that brought it. */
+    /** Returns whether the setting exists at a feature level. */
     public boolean isKnownAt(final int level) {
         return since <= level;
     }
 
-    /** The key in the schema. */
+    /** Returns the setting's key in the message schema. */
     public ConfigKey key() {
         return key;
     }
 
-    /** Value of a new cluster. */
     public long defaultValue() {
         return defaultValue;
     }
 
-    /** Smallest value allowed. */
     public long minimum() {
         return minimum;
     }
 
-    /** Largest value allowed. */
     public long maximum() {
         return maximum;
     }

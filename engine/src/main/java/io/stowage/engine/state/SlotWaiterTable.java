@@ -4,33 +4,31 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Extent managers that wait for a slot at a chunk, the most urgent first; a row has the number of its chunk's row, and is there once somebody waited.
+ * Stores each chunk's queue of extent managers waiting for a slot, most urgent first. Rows match those of the chunk
+ * table, and are created on first write.
  *
  * <pre>
  *   n * 4: em row + 1 u16 | urgency u16        eight at most, the rest zeros
  * </pre>
  */
 public final class SlotWaiterTable extends RowTable {
-    /** Whoever finds no place asks again by itself after a while. */
+    /** The queue's capacity. An extent manager that does not fit retries later without a notification. */
     private static final int PLACES = 8;
 
     private static final int PLACE = Integer.BYTES;
     private static final int STRIDE = PLACES * PLACE;
 
-    /** The table came with the second level of the rules. */
+    /** Row length by feature level. The table was added at level 2. */
     private static final int[] ROW_LENGTHS = {0, STRIDE};
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity chunks at most.
-     */
+    /** Allocates the table for up to {@code capacity} chunks. */
     public SlotWaiterTable(final TableMemory memory, final int capacity) {
         super(memory, "slotWaiters", ROW_LENGTHS, capacity);
     }
 
     /**
-     * Has an extent manager wait, unless there are enough that are as urgent. Of these who came first is first.
+     * Queues an extent manager, unless the queue is full of waiters that are at least as urgent. Equally urgent ones
+     * are served in order of arrival.
      *
      * @param urgency from 0 to 65,535; the highest is served first.
      */
@@ -65,12 +63,12 @@ public final class SlotWaiterTable extends RowTable {
         return NONE;
     }
 
-    /** {@return how urgently the first waits for a chunk, or {@link #NONE} where nobody does} */
+    /** {@return the urgency of the chunk's first waiter, or {@link #NONE} if the queue is empty} */
     public int firstUrgency(final int chunk) {
         return em(chunk, 0) == NONE ? NONE : urgency(chunk, 0);
     }
 
-    /** {@return row of the extent manager that waits for a chunk most urgently, and waits no longer; or {@link #NONE}} */
+    /** Dequeues the chunk's most urgent waiter, and returns its extent manager row, or {@link #NONE}. */
     public int removeFirst(final int chunk) {
         if (chunk >= highWater()) {
             return NONE;
@@ -88,7 +86,7 @@ public final class SlotWaiterTable extends RowTable {
         }
     }
 
-    /** An extent manager goes. */
+    /** Removes an extent manager from all queues. */
     public void forgetExtentManager(final int em) {
         for (int chunk = 0; chunk < highWater(); chunk++) {
             final int place = placeOf(chunk, em);
@@ -98,21 +96,21 @@ public final class SlotWaiterTable extends RowTable {
         }
     }
 
-    /** A chunk goes. */
+    /** Clears the queue of a removed chunk. */
     public void forgetChunk(final int chunk) {
         if (chunk < highWater()) {
             buffer.setMemory(offset(chunk), STRIDE, (byte) 0);
         }
     }
 
-    /** Drops the rows of chunks that are gone, at the end. */
+    /** Drops trailing rows of removed chunks, so that at most {@code chunks} remain. */
     public void trimTo(final int chunks) {
         while (highWater() > chunks) {
             dropLast();
         }
     }
 
-    /** Row of who waits at a place, or {@link #NONE}. */
+    /** Returns the extent manager row at a queue index, or {@link #NONE}. */
     private int em(final int chunk, final int place) {
         return (buffer.getInt(at(chunk, place)) >>> Short.SIZE) - 1;
     }

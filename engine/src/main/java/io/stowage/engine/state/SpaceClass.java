@@ -1,11 +1,11 @@
 package io.stowage.engine.state;
 
 /**
- * Tier x provision x priority in three bits, as the report checksum packs them: {@code tier << 2 | provision << 1 |
- * priority}.
+ * Packs a tier, provision and priority into three bits, as the report checksum does:
+ * {@code tier << 2 | provision << 1 | priority}.
  */
 public final class SpaceClass {
-    /** How many there are. */
+    /** Number of space classes. */
     public static final int COUNT = 8;
 
     /** Number of tiers. */
@@ -25,27 +25,24 @@ public final class SpaceClass {
 
     private SpaceClass() {}
 
-    /** Packs a class. */
+    /** Returns the space class for a tier, provision and priority, each 0 or 1. */
     public static int of(final int tier, final int provision, final int priority) {
         return tier << 2 | provision << 1 | priority;
     }
 
-    /** Tier of a class: code of the tier. */
     public static int tier(final int spaceClass) {
         return spaceClass >> 2;
     }
 
-    /** The THIN class of the same tier and priority. */
+    /** Returns the THIN class with the same tier and priority. */
     public static int thinned(final int spaceClass) {
         return of(tier(spaceClass), 1, priority(spaceClass));
     }
 
-    /** Whether a class is thin: false for thick. */
     public static boolean isThin(final int spaceClass) {
         return (spaceClass & 2) != 0;
     }
 
-    /** Priority of a class: code of the priority. */
     public static int priority(final int spaceClass) {
         return spaceClass & 1;
     }

@@ -7,8 +7,8 @@ import io.stowage.engine.table.TableMemory;
 import org.agrona.BitUtil;
 
 /**
- * From an extent manager, one of its open space versions, a chunk and a space class to the row that counts them: open addressing with
- * linear probing and backward-shift deletion (Knuth, TAOCP vol. 3, 6.4, algorithm R), at most half full.
+ * A hash index from an extent manager, version slot, chunk and space class to a table row. It uses open addressing with
+ * linear probing and backward-shift deletion (Knuth, TAOCP vol. 3, 6.4, algorithm R), and is at most half full.
  *
  * <pre>
  *  an entry: 8 bytes; all zeros: empty
@@ -18,10 +18,10 @@ import org.agrona.BitUtil;
  *  +--------+---------+------+----------+-------+--------------+
  * </pre>
  *
- * <p>Eight chunks that are neighbours have their homes in one cache line, so that who asks for many chunks touches few lines. A look-up
- * compares key and row in one go, and has one branch, which is foreseen as long as nothing had to give way.
+ * <p>Eight consecutive chunk rows hash to one cache line, so lookups of many chunks touch few lines. A probe tests for
+ * a match and for an empty entry with one branch, which is predictable unless there was a collision.
  *
- * <p>It is never walked, so that its layout cannot influence any decision, and is rebuilt after a snapshot is loaded.
+ * <p>The index is never iterated, so its layout cannot affect any decision. It is rebuilt after a snapshot is loaded.
  */
 public final class SpaceIndex {
     private static final int ROW_BITS = 25;
@@ -30,7 +30,7 @@ public final class SpaceIndex {
     private static final int EM_SHIFT = SLOT_SHIFT + 3;
     private static final int ROW_MASK = (1 << ROW_BITS) - 1;
 
-    /** Entries of a cache line. */
+    /** The number of entries per cache line. */
     private static final int LINE = TableMemory.CACHE_LINE_LENGTH / Long.BYTES;
 
     private static final long NEIGHBOURS = (LINE - 1L) << CHUNK_SHIFT;
@@ -42,11 +42,7 @@ public final class SpaceIndex {
     private final int capacity;
     private int size;
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity rows at most.
-     */
+    /** Allocates the index for up to {@code capacity} keys. */
     public SpaceIndex(final TableMemory memory, final int capacity) {
         final int entries = BitUtil.findNextPositivePowerOfTwo(Math.max(2 * LINE, capacity * 2));
         this.buffer = memory.allocate((long) entries * Long.BYTES);
@@ -55,7 +51,7 @@ public final class SpaceIndex {
         this.capacity = capacity;
     }
 
-    /** What a row is found by; the slot of the version is 0 where the row belongs to none. */
+    /** Packs a lookup key. Pass slot 0 for rows that do not belong to a space version. */
     public static long key(final int em, final int slot, final int chunk, final int spaceClass) {
         return (long) em << EM_SHIFT
                 | (long) slot << SLOT_SHIFT
@@ -63,12 +59,12 @@ public final class SpaceIndex {
                 | (long) spaceClass << ROW_BITS;
     }
 
-    /** The row of a key, or {@link RowTable#NONE}. */
+    /** Returns the row for a key, or {@link RowTable#NONE}. */
     public int find(final long key) {
         int at = home(key);
         while (true) {
             final long entry = entry(at);
-            // Below zero where the keys are the same, or where there is no entry: then the row is none.
+            // Negative if the key matches, or if the entry is empty, whose row decodes as NONE.
             if (((((entry ^ key) >>> ROW_BITS) - 1) | (entry - 1)) < 0) {
                 return rowOf(entry);
             }
@@ -76,7 +72,7 @@ public final class SpaceIndex {
         }
     }
 
-    /** Adds a key that is not there. */
+    /** Adds a key, which must not be present. */
     public void add(final long key, final int row) {
         Invariant.check(size < capacity, "an index holds no more keys than its table has rows");
         int at = home(key);
@@ -87,7 +83,7 @@ public final class SpaceIndex {
         size++;
     }
 
-    /** Removes a key that is there. */
+    /** Removes a key, which must be present. */
     public void remove(final long key) {
         int at = home(key);
         while (entry(at) != 0 && (entry(at) ^ key) >>> ROW_BITS != 0) {
@@ -98,13 +94,15 @@ public final class SpaceIndex {
         size--;
     }
 
-    /** Forgets all keys. */
     public void clear() {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
         size = 0;
     }
 
-    /** Moves back every later entry of the run whose home does not lie behind the gap. */
+    /**
+     * Performs backward-shift deletion: moves later entries of the probe sequence into the gap, unless their home slot
+     * is after it.
+     */
     private void closeGap(final int removed) {
         int gap = removed;
         int at = (gap + 1) & mask;
@@ -131,7 +129,10 @@ public final class SpaceIndex {
         buffer.putLong(at * Long.BYTES, entry);
     }
 
-    /** The line follows from the high bits of a product, which all bits of the key have a say in; the place in it from the chunk. */
+    /**
+     * Returns a key's home slot. A multiplicative hash selects the cache line, and the chunk row's low bits select the
+     * entry in it.
+     */
     private int home(final long key) {
         final int line = (int) (((key & ~NEIGHBOURS) * GOLDEN_RATIO) >>> homeShift);
         return (line & -LINE) | ((int) (key >>> CHUNK_SHIFT) & (LINE - 1));

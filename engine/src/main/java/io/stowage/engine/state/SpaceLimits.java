@@ -5,7 +5,7 @@ import io.stowage.engine.table.TableBuffer;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * The limits of a decision: how much a chunk still takes.
+ * Computes how much more a chunk can take under the allocation limits:
  *
  * <pre>
  *  thick, rx:    allocated + segment &lt;= capacity x (1 - headroom)
@@ -14,8 +14,8 @@ import io.stowage.engine.table.TableMemory;
  *  prioritized:  prioritized allocated + segment &lt;= capacity of the performance tier x its share
  * </pre>
  *
- * The headroom is lower for what protects existing data. Shares are rounded down, so that a limit is never exceeded by
- * rounding. The products are derived from capacity and configuration when these change, not with each decision:
+ * The headroom is smaller for segments that protect existing data, such as rebuilds. Shares are rounded down, so
+ * rounding never exceeds a limit. The limits are precomputed when capacity or settings change:
  *
  * <pre>
  *  one tier of one chunk, a cache line
@@ -37,14 +37,13 @@ public final class SpaceLimits {
     private final ChunkSpaceTable space;
     private final TableBuffer buffer;
 
-    /** Takes the memory. */
     public SpaceLimits(final TableMemory memory, final ConfigTable config, final ChunkSpaceTable space) {
         this.config = config;
         this.space = space;
         buffer = memory.allocate((long) STRIDE * SpaceClass.TIERS * space.capacity());
     }
 
-    /** Derives everything anew: the configuration changed, or the tables were loaded. */
+    /** Recomputes all limits after a setting has changed or a snapshot was loaded. */
     public void rebuild(final ChunkTable chunks) {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
@@ -54,7 +53,7 @@ public final class SpaceLimits {
         }
     }
 
-    /** Derives the limits of a tier of a chunk from its capacity. */
+    /** Recomputes the limits of a chunk's tier from its capacity. */
     public void capacityChanged(final int chunk, final int tier) {
         final long capacity = space.capacity(chunk, tier);
         final int offset = offset(chunk, tier);
@@ -73,17 +72,16 @@ public final class SpaceLimits {
         buffer.putLong(offset, ConfigTable.share(capacity, ppm));
     }
 
-    /** Forgets a chunk. */
+    /** Clears the limits of a removed chunk. */
     public void close(final int chunk) {
         buffer.setMemory(offset(chunk, 0), STRIDE * SpaceClass.TIERS, (byte) 0);
     }
 
     /**
-     * The largest segment that fits within every limit. Those of thin data hold new data back: where it has grown beyond them, a
-     * lost segment can still be rebuilt.
+     * Returns the size of the largest segment that fits within all limits; zero or less means none. The thin limits
+     * apply only to new data, so a lost segment can be rebuilt even beyond them.
      *
-     * @param protects whether it protects existing data: recover or a temporary replica.
-     * @return bytes; zero or less: none.
+     * @param protects whether the segment protects existing data, like a rebuild or a temporary replica.
      */
     public long room(final int chunk, final int spaceClass, final boolean protects) {
         final int tier = SpaceClass.tier(spaceClass);
@@ -99,7 +97,7 @@ public final class SpaceLimits {
         return room;
     }
 
-    /** The same {@link #room}, were so many bytes less allocated, prioritized and nominal. */
+    /** Like {@link #room}, but as if the given allocated, prioritized and nominal bytes had been freed. */
     public long roomWithout(
             final int chunk,
             final int spaceClass,
@@ -121,9 +119,8 @@ public final class SpaceLimits {
     }
 
     /**
-     * How much more fits, whatever its class and purpose, while the chunk stays below the high-water mark.
-     *
-     * @return bytes; negative where something limits the chunk already.
+     * Returns the bytes that fit under all limits and the high-water mark, for any space class and purpose. Negative if
+     * a limit is already exceeded.
      */
     public long slack(final int chunk, final int tier) {
         final int offset = offset(chunk, tier);
@@ -133,44 +130,53 @@ public final class SpaceLimits {
         return tier == SpaceClass.PERFORMANCE ? Math.min(slack, prioritizedRoom(chunk)) : slack;
     }
 
-    /** What the limits of thin data leave, the headroom apart: bytes; zero or less: nothing. */
+    /**
+     * Returns the bytes left under the thin watermark and the oversubscription limit, ignoring other limits. May be
+     * negative.
+     */
     public long thinRoom(final int chunk, final int tier) {
         return Math.min(
                 buffer.getLong(offset(chunk, tier) + WATERMARK) - space.allocated(chunk, tier),
                 nominalLimit(chunk, tier) - nominal(chunk, tier));
     }
 
-    /** What the share of prioritized data leaves on the performance tier, the headroom apart: bytes; zero or less: nothing. */
+    /** Returns the bytes left of the PERFORMANCE tier's prioritized share, ignoring other limits. May be negative. */
     public long prioritizedRoom(final int chunk) {
         return prioritizedLimit(chunk) - space.allocated(chunk, SpaceClass.PERFORMANCE, SpaceClass.PRIORITIZED);
     }
 
-    /** What a chunk's tier may hold of thick data, bytes. */
+    /**
+     * Returns the tier's capacity minus the reserve that new data, or data that {@code protects} redundancy, must leave
+     * free.
+     */
     public long limit(final int chunk, final int tier, final boolean protects) {
         return buffer.getLong(offset(chunk, tier) + (protects ? PROTECTING : NEW));
     }
 
-    /** What prioritized data may take of a chunk's performance tier, bytes. */
+    /** Returns the bytes that prioritized data may use on the chunk's PERFORMANCE tier. */
     public long prioritizedLimit(final int chunk) {
         return buffer.getLong(offset(chunk, SpaceClass.PERFORMANCE) + PRIORITIZED);
     }
 
-    /** Up to what a chunk is filled while others are emptier, bytes. */
+    /** Returns the high-water mark in bytes, above which the chunk is only a last resort. */
     public long highWater(final int chunk, final int tier) {
         return buffer.getLong(offset(chunk, tier) + HIGH_WATER);
     }
 
-    /** Whether a chunk stays below the high-water mark with another segment: true if it does. */
+    /** Returns whether the chunk stays at or below the high-water mark with {@code bytes} more. */
     public boolean staysBelowHighWater(final int chunk, final int tier, final long bytes) {
         return space.allocated(chunk, tier) + bytes <= highWater(chunk, tier);
     }
 
-    /** What nominal thin and thick bytes, pending and rx included, may reach, bytes. */
+    /** Returns the oversubscription limit: the maximum of {@link #nominal}, in bytes. */
     public long nominalLimit(final int chunk, final int tier) {
         return buffer.getLong(offset(chunk, tier) + OVERSUBSCRIPTION);
     }
 
-    /** Nominal thin and thick bytes, pending, rx and prefetched included, bytes. */
+    /**
+     * Returns the nominal bytes of all thin and thick segments, including reservations, incoming copies and prefetched
+     * placements.
+     */
     public long nominal(final int chunk, final int tier) {
         return space.term(chunk, tier, Term.THICK)
                 + space.term(chunk, tier, Term.THICK_PENDING)
@@ -182,16 +188,15 @@ public final class SpaceLimits {
     }
 
     /**
-     * Whether a segment fits.
+     * Returns whether a segment fits within all limits.
      *
-     * @param protects whether it protects existing data: recover or a temporary replica.
-     * @return true within every limit.
+     * @param protects whether it protects existing data, like a rebuild or a temporary replica.
      */
     public boolean fits(final int chunk, final int spaceClass, final long bytes, final boolean protects) {
         return bytes <= room(chunk, spaceClass, protects);
     }
 
-    /** Recomputes what is derived. */
+    /** Checks the chunk's precomputed limits for new data and oversubscription. */
     public void verify(final int chunk) {
         for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
             final long capacity = space.capacity(chunk, tier);

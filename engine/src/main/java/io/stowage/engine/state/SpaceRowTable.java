@@ -6,7 +6,8 @@ import io.stowage.engine.table.TableMemory;
 import java.util.Arrays;
 
 /**
- * What extent managers reported: one row for each extent manager, chunk and space class, linked per extent manager.
+ * Stores the space that extent managers have reported: one row per extent manager, chunk and space class, linked per
+ * extent manager. Rx values count incoming copies.
  *
  * <pre>
  *   0 em row        4 chunk row     8 class        12 staged row + 1, only while a report ends
@@ -41,11 +42,7 @@ public final class SpaceRowTable extends LinkedRowTable {
     private final long[] prefetchedBytesByEm;
     private final long[] prefetchedSegmentsByEm;
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity rows at most.
-     */
+    /** Allocates the table for up to {@code capacity} rows. */
     public SpaceRowTable(TableMemory memory, final int capacity, final int chunkCapacity, final int emCapacity) {
         super(memory, "spaceRows", ROW_LENGTHS, capacity, LINKS);
         byKey = new SpaceIndex(memory, capacity);
@@ -90,10 +87,10 @@ public final class SpaceRowTable extends LinkedRowTable {
         give(row);
     }
 
-    /** Fills the gaps between the rows. */
+    /** Compacts the table by moving rows into gaps, and updates their links. */
     public void pack(final ExtentManagerTable ems) {
         for (int em = 0; em < ems.highWater(); em++) {
-            // Its row may move; the next plan makes up for what it is not told.
+            // The row at its move cursor may be relocated. The next plan makes up for any moves not sent.
             ems.mover(em, Mover.NEXT_ROW, 0);
         }
         pack(row -> {
@@ -103,7 +100,7 @@ public final class SpaceRowTable extends LinkedRowTable {
         });
     }
 
-    /** Rebuilds what is derived from the rows. */
+    /** Rebuilds the index and the derived totals from the rows. */
     public void rebuildIndex(final ExtentManagerTable ems, final ChunkTable chunks) {
         byKey.clear();
         Arrays.fill(localSums, 0);
@@ -122,7 +119,7 @@ public final class SpaceRowTable extends LinkedRowTable {
         }
     }
 
-    /** Tells all rows. */
+    /** Passes every row to the visitor, grouped by extent manager. */
     public void visit(final ExtentManagerTable ems, final ChunkTable chunks, final HoldingVisitor visitor) {
         for (int em = 0; em < ems.highWater(); em++) {
             if (ems.isUsed(em)) {
@@ -152,7 +149,7 @@ public final class SpaceRowTable extends LinkedRowTable {
         return LocalBytes.spaceClass(buffer.getInt(offset(row) + CLASS));
     }
 
-    /** Replicas on the node of their volume, as of the report. */
+    /** Returns the bytes of replicas on their volume's node, as of the last report. */
     public long localBytes(final int row) {
         return LocalBytes.bytes(buffer.getInt(offset(row) + CLASS));
     }
@@ -163,7 +160,10 @@ public final class SpaceRowTable extends LinkedRowTable {
         deriveLocal(row, 1);
     }
 
-    /** The local bytes of all rows of a tier of a chunk. Deltas do not change them, so they may exceed what the chunk holds now. */
+    /**
+     * Returns the total local bytes on a chunk's tier. Deltas do not update it, so it may exceed what the chunk now
+     * holds.
+     */
     public long localBytesOn(final int chunk, final int tier) {
         return localSums[chunk * SpaceClass.TIERS + tier];
     }
@@ -187,7 +187,7 @@ public final class SpaceRowTable extends LinkedRowTable {
         derivePrefetched(row, 1);
     }
 
-    /** Of all rows of an extent manager. */
+    /** Returns an extent manager's total prefetched bytes. */
     public long prefetchedBytesOf(final int em) {
         return prefetchedBytesByEm[em];
     }

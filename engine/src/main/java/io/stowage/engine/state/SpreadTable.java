@@ -12,7 +12,7 @@ import org.agrona.BitUtil;
  * </pre>
  */
 public final class SpreadTable extends RowTable {
-    /** Counts of a level: extents that survive the loss of 0, 1, 2, and 3 or more domains. */
+    /** The number of counts per level: extents that survive the loss of 0, 1, 2, and 3 or more domains. */
     public static final int LOSSES = 4;
 
     private static final int EM = 0;
@@ -23,7 +23,7 @@ public final class SpreadTable extends RowTable {
     private static final int SINK_BYTES = BitUtil.align(COUNTS + Count.values().length * Integer.BYTES, Long.BYTES);
     private static final int STRIDE = SINK_BYTES + Long.BYTES;
 
-    /** The table came with feature level 4. */
+    /** Row length by feature level. The table was added at level 4. */
     private static final int[] ROW_LENGTHS = {0, 0, 0, STRIDE};
 
     /** Levels of failure domains. */
@@ -35,7 +35,7 @@ public final class SpreadTable extends RowTable {
         ZONE
     }
 
-    /** The other counts of a row, as in {@code ReportSpread}. */
+    /** The counts of a row besides survival, as in {@code ReportSpread}. */
     public enum Count {
         UNREADABLE,
         DEGRADED,
@@ -55,7 +55,7 @@ public final class SpreadTable extends RowTable {
         super(memory, "spread", ROW_LENGTHS, capacity);
     }
 
-    /** {@return a row of zero counts; the table must not be full} */
+    /** {@return a new row with all counts zero; the table must not be full} */
     public int create(final int em, final int poolId, final int tier) {
         final int row = take();
         buffer.putInt(offset(row) + EM, em);

@@ -4,7 +4,7 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Rows of reports that are still arriving, linked per extent manager.
+ * Stores the rows of space reports that are still being received, linked per extent manager.
  *
  * <pre>
  *   0 next + 1     4 em row      8 chunk row    12 class
@@ -31,11 +31,7 @@ public final class StagedRowTable extends RowTable {
 
     private final SpaceIndex byKey;
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity rows at most.
-     */
+    /** Allocates the table for up to {@code capacity} rows. */
     public StagedRowTable(final TableMemory memory, final int capacity) {
         super(memory, "stagedRows", ROW_LENGTHS, capacity);
         byKey = new SpaceIndex(memory, capacity);
@@ -80,7 +76,6 @@ public final class StagedRowTable extends RowTable {
         reports.firstStaged(em, NONE);
     }
 
-    /** Rebuilds what is derived from the rows. */
     public void rebuildIndex(final OpenReportTable reports) {
         byKey.clear();
         for (int em = 0; em < reports.highWater(); em++) {
@@ -102,7 +97,7 @@ public final class StagedRowTable extends RowTable {
         return LocalBytes.spaceClass(buffer.getInt(offset(row) + CLASS));
     }
 
-    /** Replicas on the node of their volume, as of the report. */
+    /** Returns the reported bytes of replicas on their volume's node. */
     public long localBytes(final int row) {
         return LocalBytes.bytes(buffer.getInt(offset(row) + CLASS));
     }

@@ -3,30 +3,33 @@ package io.stowage.engine.state;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
-/** The one row of what steers the whole cluster: 8 bytes a field, in the order of the enum. It is there once something was set. */
+/**
+ * Stores the cluster-wide state of balance, the modes and the safety version. Its single row has 8 bytes per
+ * {@link Field}, and is created on first write.
+ */
 public final class SteeringTable extends RowTable {
-    /** The table came with feature level 3. */
+    /** Row length by feature level. The table was added at level 3. */
     private static final int[] ROW_LENGTHS = {
         0, 0, Field.SAFETY_CHANGES.ordinal() * Long.BYTES, Field.values().length * Long.BYTES
     };
 
-    /** Times are milliseconds of the clock without Stowage's own pauses. */
+    /** The fields of the row. Times are milliseconds of log time without Stowage's own pauses. */
     public enum Field {
-        /** Number of the newest plan that is whole. */
+        /** The number of the latest complete balance plan. */
         PLAN,
-        /** The pool and tier with which the next tick goes on; 0: no plan is being made. */
+        /** The pool and tier that the next tick will plan, or 0 if no plan is in progress. */
         CURSOR,
         PLANNED_AT,
-        /** An operator has changed something: the next tick plans. */
+        /** Whether the next tick should start a plan, for example after an operator's change. */
         IS_DUE,
-        /** Chunks that took segments at the last tick. */
+        /** The number of eligible chunks at the last tick. */
         ELIGIBLE,
-        /** One has come back since the newest plan. */
+        /** Whether the number of eligible chunks has risen since the latest plan. */
         IS_ANY_BACK,
-        /** The newest plan wants anything moved. */
+        /** Whether the latest plan calls for any move. */
         HAS_MOVES,
         TICK_AT,
-        /** For how long balance has been allowed in all: its own clock, which stands while it is paused or outside its window. */
+        /** The balance clock: the total time for which balance has been neither paused nor outside its window. */
         OPEN_MS,
         WAS_OPEN,
         IS_PAUSED,
@@ -38,13 +41,13 @@ public final class SteeringTable extends RowTable {
         MIGRATE_SINCE,
         DRAIN,
         DRAIN_SINCE,
-        /** 0: there is no PERFORMANCE tier; 1: allowed; 2: stopped. */
+        /** The elevate mode: 0 if there is no PERFORMANCE tier, 1 if allowed, 2 if stopped. */
         ELEVATE,
         ELEVATE_SINCE,
         /** From feature level 4 on: how often the {@link SafetyVersion} has risen. */
         SAFETY_CHANGES,
         REPORTS_VALID_FROM,
-        /** How often the modes of a pool have changed. */
+        /** A counter that increases when any pool's modes change. */
         MODES_VERSION,
         /** One more than the extents that may still be elevated in all pools; 0: no pool has a PERFORMANCE tier. */
         ELEVATE_BOUND

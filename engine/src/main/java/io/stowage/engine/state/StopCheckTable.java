@@ -6,14 +6,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The stop checks. A row has the number of its check, and exists once something was set; {@link StopNodeTable} has their sets.
+ * Stores the active stop checks. The row is the check's number, and is created on first write. {@link StopNodeTable}
+ * has their nodes.
  *
  * <pre>
  *  8 bytes for each {@link Field}, in the order of the enum | holder (64)
  * </pre>
  */
 public final class StopCheckTable extends RowTable {
-    /** Checks that can run at once: a bit each in one byte. */
+    /** The maximum number of concurrent checks, so that one byte holds a bit for each. */
     public static final int CHECKS = 8;
 
     /** The check that belongs to the stop lock. */
@@ -22,21 +23,21 @@ public final class StopCheckTable extends RowTable {
     private static final int HOLDER = Field.values().length * Long.BYTES;
     private static final int STRIDE = HOLDER + Names.LENGTH;
 
-    /** The table came with feature level 4. */
+    /** Row length by feature level. The table was added at level 4. */
     private static final int[] ROW_LENGTHS = {0, 0, 0, STRIDE};
 
-    /** Times are milliseconds of the log's clock, as the end of a maintenance is. */
+    /** The fields of a check. Times are milliseconds of log time, like maintenance deadlines. */
     public enum Field {
-        /** 0: the check is free. */
+        /** The owner's token, or 0 if the check is unused. */
         OWNER,
         DEADLINE,
-        /** When it got its present set, or began to hold it. */
+        /** When the check got its current set of nodes, or began to hold them. */
         ASKED_AT,
-        /** Answers count if they rest on this safety version or a later one. */
+        /** The lowest safety version on which a valid answer may be based. */
         VALID_FROM,
-        /** It keeps its nodes in maintenance. */
+        /** Whether the check keeps its nodes in maintenance. */
         IS_HOLDING,
-        /** Its owner got yes while it held them. */
+        /** Whether the owner received YES while the nodes were held. */
         IS_CONFIRMED
     }
 
@@ -59,7 +60,7 @@ public final class StopCheckTable extends RowTable {
         buffer.putLong(offset(check) + field.ordinal() * Long.BYTES, value);
     }
 
-    /** Names the holder of a check that has an owner. */
+    /** Sets the holder's display name. The check must already have an owner. */
     public void holder(final int check, final DirectBuffer name, final int nameOffset) {
         buffer.putBytes(offset(check) + HOLDER, name, nameOffset, Names.LENGTH);
     }

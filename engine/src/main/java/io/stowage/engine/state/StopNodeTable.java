@@ -4,28 +4,28 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Which nodes belong to which stop check. A row has the number of its node's row, and exists once something was set.
+ * Stores which nodes belong to which stop check. Rows match those of the node table, and are created on first write.
  *
  * <pre>
- *  0 a bit for each check   8 for a node that the stop lock holds: the end of the maintenance that it has apart from that
+ *  0 one bit per check   8 for a node held by the stop lock: the end of its independently set maintenance
  * </pre>
  */
 public final class StopNodeTable extends RowTable {
-    /** In place of the end of a maintenance: there is none. */
+    /** The end time that means that the node has no maintenance of its own. */
     public static final long NO_MAINTENANCE = -1;
 
     private static final int CHECKS = 0;
     private static final int OWN_MAINTENANCE = CHECKS + Long.BYTES;
     private static final int STRIDE = OWN_MAINTENANCE + Long.BYTES;
 
-    /** The table came with feature level 4. */
+    /** Row length by feature level. The table was added at level 4. */
     private static final int[] ROW_LENGTHS = {0, 0, 0, STRIDE};
 
     public StopNodeTable(final TableMemory memory, final int nodes) {
         super(memory, "stopNodes", ROW_LENGTHS, nodes);
     }
 
-    /** {@return a bit for each check whose set has the node} */
+    /** {@return a mask of the checks that include the node} */
     public int checks(final int node) {
         return buffer.getInt(offset(node) + CHECKS);
     }
@@ -34,7 +34,7 @@ public final class StopNodeTable extends RowTable {
         return (checks(node) & (1 << check)) != 0;
     }
 
-    /** {@return how many nodes the set of a check has} */
+    /** {@return the number of nodes in a check} */
     public int size(final int check) {
         int size = 0;
         for (int node = 0; node < highWater(); node++) {
@@ -54,7 +54,10 @@ public final class StopNodeTable extends RowTable {
         buffer.putInt(offset(node) + CHECKS, checks(node) & ~(1 << check));
     }
 
-    /** {@return milliseconds of the log's clock; 0: no end; or {@link #NO_MAINTENANCE}} */
+    /**
+     * Returns the log time at which a held node's independently set maintenance ends, 0 if it has no deadline, or
+     * {@link #NO_MAINTENANCE}.
+     */
     public long ownMaintenanceUntilMs(final int node) {
         return buffer.getLong(offset(node) + OWN_MAINTENANCE);
     }
@@ -63,12 +66,12 @@ public final class StopNodeTable extends RowTable {
         buffer.putLong(offset(node) + OWN_MAINTENANCE, untilMs);
     }
 
-    /** A node is removed. */
+    /** Clears the row of a removed node. */
     public void forget(final int node) {
         buffer.setMemory(offset(node), STRIDE, (byte) 0);
     }
 
-    /** Drops the rows of removed nodes at the end. */
+    /** Drops trailing rows of removed nodes, so that at most {@code nodes} remain. */
     public void trimTo(final int nodes) {
         while (highWater() > nodes) {
             dropLast();

@@ -10,19 +10,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All that the engine knows, table by table. The facts make up the state hash; what is staged travels in snapshots but is
- * no fact yet.
+ * Owns all tables of the engine. The state hash covers {@link #facts}; the tables of partly received reports are in
+ * snapshots but are not hashed.
  *
- * <p>A handler is given all of them, and keeps those that it uses in final fields of its own: one load less on the hot path.
+ * <p>Handlers copy the tables that they use into their own final fields, which saves one load on the hot path.
  */
 public final class Tables implements AutoCloseable {
-    /** Half of the slots that a chunk has by default: a reposition holds one at either end. */
+    /** Half the default slots per chunk, because a reposition holds at least two. */
     private static final int REPOSITIONS_PER_CHUNK = 16;
 
-    /** Extent managers that sink from a chunk, or wait to, on average. */
+    /** The assumed mean number of extent managers with a sink quota on a chunk. */
     private static final int QUOTAS_PER_CHUNK = 8;
 
-    /** Pools in which an extent manager has extents, on average, at most. */
+    /** The assumed upper bound on the mean number of pools per extent manager. */
     private static final int POOLS_PER_EXTENT_MANAGER = 16;
 
     public final TableMemory memory = new TableMemory();
@@ -116,7 +116,10 @@ public final class Tables implements AutoCloseable {
         all = Stream.concat(facts.stream(), Stream.of(openReports, stagedRows)).toList();
     }
 
-    /** Over the facts as the level in force lays them out: a member with an older program, which knows no more of them, finds the same. */
+    /**
+     * Returns the state hash, using the table layouts of the current feature level, so that a member with an older
+     * build gets the same value.
+     */
     public long hash() {
         final int level = cluster.level();
         long hash = 0;
@@ -129,17 +132,17 @@ public final class Tables implements AutoCloseable {
         return hash;
     }
 
-    /** All that a snapshot holds at a level of the rules, in its order. */
+    /** Returns the tables in a snapshot of the given feature level, in order. */
     public List<RowTable> savedAt(final int level) {
         return all.stream().filter(table -> table.isPartOf(level)).toList();
     }
 
     /**
-     * Takes over what other tables hold that have more room, which it brings into as few places as may be. Reports that are arriving are forgotten: whoever sends
-     * one begins again.
+     * Compacts tables with larger limits and copies their contents into these. Partly received reports are dropped, and
+     * their senders start again.
      *
-     * @param other to leave empty of gaps.
-     * @throws TooManyRowsException if it does not fit, with all limits that are too low.
+     * @param other the source, which is compacted in place.
+     * @throws TooManyRowsException if the state does not fit; it lists all limits that are too low.
      */
     public void takeOver(final Tables other) {
         other.spaceRows.pack(other.ems);
@@ -174,7 +177,10 @@ public final class Tables implements AutoCloseable {
         rebuildIndexes();
     }
 
-    /** The place of what was removed in between is used again, but nothing moves there. */
+    /**
+     * Returns a message if a limit is too low for a table. The highest used row decides, because most tables cannot
+     * move rows into gaps.
+     */
     private static Optional<String> tooLow(final String limit, final RowTable table, final RowTable held) {
         final int needed = held.highWater();
         if (needed <= table.capacity()) {
@@ -185,7 +191,7 @@ public final class Tables implements AutoCloseable {
                 + last + ": set it to " + needed + " or more");
     }
 
-    /** Rebuilds the indexes of rows that were just loaded. */
+    /** Rebuilds all indexes and derived values after rows were loaded. */
     public void rebuildIndexes() {
         openReports.fill();
         domains.rebuildIndex();

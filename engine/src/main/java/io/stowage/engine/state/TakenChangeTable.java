@@ -4,29 +4,25 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 
 /**
- * Marks of the newest deltas and give-backs that each extent manager's space was changed by; a row has the number of its extent manager's
- * row, and is there once that has sent one.
+ * Stores fingerprints of each extent manager's latest applied deltas and releases, to detect duplicates. Rows match
+ * those of the extent manager table, and are created on first write.
  *
  * <pre>
- *   0 how many there were    8 + n * 8 mark: the newest 16, each in the place of the one 16 before
+ *   0 total count    8 + n * 8 fingerprint: a ring buffer of the latest 16
  * </pre>
  */
 public final class TakenChangeTable extends RowTable {
-    /** As many as the client has under way at most. */
+    /** The fingerprints kept per extent manager: the most such commands that a client may have in flight. */
     public static final int REMEMBERED = 16;
 
     private static final int COUNT = 0;
     private static final int MARKS = COUNT + Long.BYTES;
     private static final int STRIDE = MARKS + REMEMBERED * Long.BYTES;
 
-    /** The table came with the second level of the rules. */
+    /** Row length by feature level. The table was added at level 2. */
     private static final int[] ROW_LENGTHS = {0, STRIDE};
 
-    /**
-     * Takes the memory.
-     *
-     * @param capacity extent managers at most.
-     */
+    /** Allocates the table for up to {@code capacity} extent managers. */
     public TakenChangeTable(final TableMemory memory, final int capacity) {
         super(memory, "takenChanges", ROW_LENGTHS, capacity);
     }
@@ -54,18 +50,14 @@ public final class TakenChangeTable extends RowTable {
         buffer.putLong(row + COUNT, count + 1);
     }
 
-    /** An extent manager goes, and what it did with it. */
+    /** Clears the row of a removed extent manager. */
     public void forget(final int em) {
         if (em < highWater()) {
             buffer.setMemory(offset(em), STRIDE, (byte) 0);
         }
     }
 
-    /**
-     * Drops the rows of extent managers that are gone, at the end.
-     *
-     * @param ems rows of extent managers that there are.
-     */
+    /** Drops trailing rows of removed extent managers, so that at most {@code ems} remain. */
     public void trimTo(final int ems) {
         while (highWater() > ems) {
             dropLast();

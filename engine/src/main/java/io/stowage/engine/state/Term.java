@@ -1,8 +1,8 @@
 package io.stowage.engine.state;
 
 /**
- * The terms of a chunk's space, for each tier and priority; all but {@link #THIN_NOMINAL} add up to what is allocated.
- * Plain numbers, for they are offsets on the hot path.
+ * Numbers the accounting terms of a chunk's space, kept per tier and priority. All except {@link #THIN_NOMINAL} add up
+ * to the allocated space. They are ints rather than an enum because they serve as offsets on the hot path.
  */
 public final class Term {
     /** Thick reservations of space versions not yet covered by a report, nominal bytes. */
@@ -17,13 +17,15 @@ public final class Term {
     /** Thick reposition destinations, reported or reserved, nominal bytes. */
     public static final int THICK_RX = 3;
 
-    /** What the chunk measured of its thin segments, real bytes. */
+    /** The bytes actually stored in thin segments, as measured by the chunk. */
     public static final int THIN_USED = 4;
 
     /** Thin segments that became live since the last keepalive, nominal bytes. */
     public static final int THIN_NEW_FRESH = 5;
 
-    /** Thin segments that became live before the seal and are not yet covered by a measurement, nominal bytes. */
+    /**
+     * Thin segments that became live before the last keepalive and are not yet covered by a measurement, nominal bytes.
+     */
     public static final int THIN_NEW_AGING = 6;
 
     /** Thin reposition destinations, reported or reserved, nominal bytes. */
@@ -46,7 +48,10 @@ public final class Term {
 
     private Term() {}
 
-    /** Whether a term counts towards the oversubscription: what is promised in full, whatever is used of it. */
+    /**
+     * Returns whether a term counts towards the oversubscription limit, which uses full segment sizes regardless of
+     * usage.
+     */
     public static boolean isNominal(final int term) {
         return (NOMINAL_BITS & 1 << term) != 0;
     }

@@ -6,17 +6,19 @@ import io.stowage.codecs.TroubleKind;
 import java.util.Arrays;
 
 /**
- * What chunks and extent managers cannot settle by themselves, noted so that operators can be told. No decision reads it, and no snapshot or hash holds it:
- * whoever has a trouble keeps telling it. Allocates nothing.
+ * A bounded list of faults that need an operator's attention. No decision reads it, and it is not in snapshots or the
+ * state hash, because a lasting fault keeps being reported. It does not allocate.
  */
 public final class Troubles {
-    /** So many fit into one reply, also on a small channel; the oldest gives way. */
+    /**
+     * The maximum number of faults, which fits in one reply even on a small channel. Beyond it, old ones are evicted.
+     */
     public static final int CAPACITY = 128;
 
     private final Trouble[] all = new Trouble[CAPACITY];
     private int count;
 
-    /** One for each kind and subject. Fields that its kind has no use for are zero. */
+    /** One fault, identified by its kind and subject. Fields that its kind does not use are zero. */
     public static final class Trouble {
         public final byte[] text = new byte[DiskGoneDecoder.textLength()];
         public TroubleKind kind = TroubleKind.NULL_VAL;
@@ -36,19 +38,18 @@ public final class Troubles {
         Arrays.setAll(all, index -> new Trouble());
     }
 
-    /** Notes a trouble in place of the one before of its kind and subject; the caller fills in the rest. */
+    /** Records a fault, replacing any with the same kind and subject. The caller fills in the returned entry. */
     public Trouble note(final TroubleKind kind, final int subject, final long nowMs) {
         final int known = indexOf(kind, subject);
         final Trouble trouble = all[known >= 0 ? known : count < CAPACITY ? count++ : oldest()];
         return reset(trouble, kind, subject, nowMs);
     }
 
-    /** Notes a trouble beside all others, also of its kind and subject; the caller fills in the rest. */
+    /** Adds a fault even if one with the same kind and subject exists. The caller fills in the returned entry. */
     public Trouble add(final TroubleKind kind, final int subject) {
         return reset(all[count < CAPACITY ? count++ : oldest()], kind, subject, 0);
     }
 
-    /** Forgets all. */
     public void clear() {
         count = 0;
     }
@@ -67,7 +68,10 @@ public final class Troubles {
         return trouble;
     }
 
-    /** A disk at this address carries the id of a chunk that is alive elsewhere; port 0: its node was refused before that was told. */
+    /**
+     * Records that a disk at this address has the ID of a chunk that is responsive elsewhere. The port is 0 if the
+     * node's registration was refused, which carries no port.
+     */
     public void noteSecondDisk(
             final int chunkId, final long nowMs, final long ipHigh, final long ipLow, final int port) {
         final Trouble trouble = note(TroubleKind.REGISTRATION_REFUSED, chunkId, nowMs);
@@ -77,7 +81,10 @@ public final class Troubles {
         trouble.port = port;
     }
 
-    /** The host's own disk has too little room. Of a long path the beginning is kept, which names the disk. */
+    /**
+     * Records that the server's own disk is nearly full. A long path is cut at the end, because its start identifies
+     * the disk.
+     */
     public void noteFullDisk(
             final int member, final long nowMs, final byte[] directory, final long neededBytes, final long freeBytes) {
         final Trouble trouble = note(TroubleKind.SERVER_DISK_FULL, member, nowMs);
@@ -87,7 +94,7 @@ public final class Troubles {
         System.arraycopy(directory, 0, trouble.text, 0, Math.min(directory.length, trouble.text.length));
     }
 
-    /** A trouble is over, if there was one. */
+    /** Removes the fault with this kind and subject, if any. */
     public void settle(final TroubleKind kind, final int subject) {
         final int index = indexOf(kind, subject);
         if (index >= 0) {
@@ -114,7 +121,10 @@ public final class Troubles {
         return -1;
     }
 
-    /** One silent chunk leaves each extent manager with stale segments: these must not push out what matters more. */
+    /**
+     * Returns the entry to evict: the oldest minor fault, or else the oldest. One unresponsive chunk gives every extent
+     * manager stale segments, which must not displace more serious faults.
+     */
     private int oldest() {
         int oldest = 0;
         for (int i = 1; i < count; i++) {

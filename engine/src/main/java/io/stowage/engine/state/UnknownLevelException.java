@@ -1,13 +1,16 @@
 package io.stowage.engine.state;
 
-/** A log is decided by rules that this program does not know: going on would give another state than the log's. */
+/**
+ * Thrown when a log rises to a feature level that this build does not support. Continuing would produce a diverging
+ * state.
+ */
 public final class UnknownLevelException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     /**
-     * Names the version that can go on.
+     * Creates an exception that names the required version.
      *
-     * @param release first version that knows it, as {@link RulesLevel#release}.
+     * @param release the first release that supports the level, as returned by {@link RulesLevel#release}.
      */
     public UnknownLevelException(final int level, final int release) {
         super("this log is at feature level " + level + ", and this program knows levels up to " + RulesLevel.NEWEST

@@ -1,6 +1,6 @@
 /**
- * The state: a table for each kind of thing that a snapshot holds, all of them in {@code Tables}, and the units in which they count. Tables know nothing of commands. Who
- * may change which of them is a rule of the build.
+ * The engine's state: the tables of a snapshot, collected in {@code Tables}, and their value types. Tables do not
+ * depend on command handlers. {@code PackagesTest} enforces which packages may change each table.
  */
 @NullMarked
 package io.stowage.engine.state;

@@ -11,8 +11,8 @@ import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
 
 /**
- * Keeps the nodes of the stop lock in maintenance while it holds them, so that they get no new data. A maintenance that an operator has set apart from the
- * lock is remembered, and restored afterwards.
+ * Keeps the nodes held by the stop lock in maintenance, so that they get no new data. Maintenance set independently of
+ * the lock is saved, and restored afterwards.
  */
 final class HeldMaintenance {
     private final NodeTable nodes;
@@ -31,7 +31,7 @@ final class HeldMaintenance {
         return checks.is(LOCK, Field.IS_HOLDING);
     }
 
-    /** Begins the maintenance, or moves its end to the deadline of the lock. */
+    /** Starts the held nodes' maintenance, or moves its end to the lock's deadline. */
     void hold(final CommandContext command) {
         for (int node = 0; node < sets.highWater(); node++) {
             if (sets.isIn(node, LOCK)) {
@@ -56,7 +56,7 @@ final class HeldMaintenance {
         checks.set(LOCK, Field.IS_CONFIRMED, 0);
     }
 
-    /** An operator has set the maintenance of a held node: it lasts at least as long as the hold. */
+    /** Saves maintenance that was set directly on a held node, and makes it last at least as long as the hold. */
     void onOwnMaintenance(final CommandContext command, final int node) {
         rememberOwnMaintenance(node);
         keep(command, node);

@@ -26,7 +26,8 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Stop checks and the stop lock. An owner has one check at a time, and repeats its command to read the answer and to renew it.
+ * Handles stop checks, which determine whether nodes can be stopped safely, and the stop lock. An owner has one check
+ * at a time, and repeats its command to poll the answer and renew the check.
  *
  * <pre>
  *  free --LOCK--&gt; locked --HOLD--&gt; holding --answered YES--&gt; confirmed
@@ -49,7 +50,7 @@ public final class StopCommands {
     private final StopVerdict verdict;
     private final Replies replies;
 
-    /** By row: the set of the command at hand. */
+    /** Indexed by node row: whether the current command selects the node. */
     private final boolean[] isNamed;
 
     private final CheckStopDecoder request = new CheckStopDecoder();
@@ -127,7 +128,10 @@ public final class StopCommands {
         return command.messageOffset() + CheckStopDecoder.holderEncodingOffset();
     }
 
-    /** False after a refusal was sent. */
+    /**
+     * Reads the command's nodes and domain into {@link #isNamed}. If one is unknown, it sends a refusal and returns
+     * false.
+     */
     private boolean readSet(final CommandContext command) {
         final int domain = (int) request.domain();
         boolean isDomainKnown = domain == 0;
@@ -197,7 +201,7 @@ public final class StopCommands {
         return checks.is(check, Field.IS_HOLDING) && !checks.is(check, Field.IS_CONFIRMED);
     }
 
-    /** A hold has failed. Its owner keeps the lock just long enough to try again. */
+    /** Ends a hold that was not confirmed. Its owner keeps the lock just long enough to retry. */
     private void giveUp(final CommandContext command) {
         maintenance.undo(command);
         checks.set(
@@ -206,7 +210,7 @@ public final class StopCommands {
                 Math.min(checks.get(LOCK, Field.DEADLINE), command.timestampMs() + StopVerdict.PATIENCE_MS));
     }
 
-    /** Ends what has expired. Comes before the tick ends any maintenance. */
+    /** Ends expired checks and unconfirmed holds. It must run before the tick ends any maintenance. */
     public void onTick(final CommandContext command) {
         final long nowMs = command.timestampMs();
         for (int check = 0; check < checks.highWater(); check++) {
@@ -214,13 +218,16 @@ public final class StopCommands {
                 end(command, check);
             }
         }
-        // The owner gets a moment to read "not known", before its next HOLD would begin a new one.
+        // The grace period lets the owner read NOT_KNOWN before its next HOLD starts a new check.
         if (isUnconfirmed(LOCK) && nowMs - checks.get(LOCK, Field.ASKED_AT) >= StopVerdict.PATIENCE_MS + GRACE_MS) {
             giveUp(command);
         }
     }
 
-    /** Before a {@code Maintenance} command; false after a refusal was sent. The service manager cannot end an operator's hold. */
+    /**
+     * Returns whether a {@code Maintenance} command may proceed, and otherwise sends a refusal. The service manager may
+     * not end an operator's hold.
+     */
     public boolean admitsMaintenance(final CommandContext command) {
         if (heldNode(command) != RowTable.NONE
                 && ownMaintenance.on() == BooleanType.FALSE
@@ -231,7 +238,10 @@ public final class StopCommands {
         return true;
     }
 
-    /** After a {@code Maintenance} command. A held node whose maintenance an operator has ended leaves the set. */
+    /**
+     * Updates the stop lock after a {@code Maintenance} command. A held node whose maintenance was ended leaves the
+     * lock's set.
+     */
     public void onMaintenance(final CommandContext command) {
         final int node = heldNode(command);
         if (node == RowTable.NONE) {
@@ -248,7 +258,7 @@ public final class StopCommands {
         }
     }
 
-    /** The node of a {@code Maintenance} command if the lock holds it, otherwise {@link RowTable#NONE}. */
+    /** Returns the row of a {@code Maintenance} command's node if the lock holds it, or else {@link RowTable#NONE}. */
     private int heldNode(final CommandContext command) {
         ownMaintenance.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int node = nodes.findById((int) ownMaintenance.node());
@@ -260,7 +270,7 @@ public final class StopCommands {
         checks.free(check);
     }
 
-    /** Empties the set of a check. */
+    /** Removes all nodes from a check, and ends any maintenance that it holds. */
     private void clear(final CommandContext command, final int check) {
         if (check == LOCK) {
             maintenance.undo(command);

@@ -17,16 +17,16 @@ import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
 
 /**
- * What follows for a stop from the sums of an extent manager. Its data is safe if each extent has at most one segment in the set, may lose one, and misses
- * none. Walks all of its rows.
+ * Infers from an extent manager's space totals whether a set of nodes can stop. Its data is safe if each extent has at
+ * most one segment in the set, has redundancy, and is not degraded. Scans all of its rows.
  */
 final class StopInference {
     private final Tables tables;
     private final ExtentManagerTable ems;
     private final ChunkTable chunks;
 
-    // By pool row and tier.
-    /** One of its chunks in the set, or none. */
+    // Both arrays are indexed by pool row and tier.
+    /** One chunk in the set on which the extent manager has data, or {@code NONE}. */
     private final int[] stoppingChunk;
 
     private final boolean[] hasUnavailable;
@@ -42,13 +42,13 @@ final class StopInference {
         hasUnavailable = new boolean[stoppingChunk.length];
     }
 
-    /** Looks at an extent manager: true if it has segments or reservations in the set of a check. */
+    /** Scans an extent manager's rows, and returns whether it has segments or reservations on the check's nodes. */
     boolean survey(final int em, final int check) {
         Arrays.fill(stoppingChunk, RowTable.NONE);
         Arrays.fill(hasUnavailable, false);
         holdsAny = false;
         mayHaveSeveral = false;
-        // Its count is awaited then, and nothing else is of interest.
+        // If it sends spread reports, its own answer decides, so one match is enough.
         final boolean endsAtFirst = ems.is(em, Safety.REPORTS_SPREAD);
         final SpaceRowTable rows = tables.spaceRows;
         for (int row = ems.firstSpaceRow(em);
@@ -82,7 +82,7 @@ final class StopInference {
         holdsAny = true;
     }
 
-    /** The conclusion for the extent manager that was surveyed last. */
+    /** Returns what can be inferred for the extent manager last passed to {@link #survey}. */
     StopBasis conclude(final int em) {
         if (mayHaveSeveral) {
             return StopBasis.SEVERAL_SEGMENTS;
@@ -97,7 +97,7 @@ final class StopInference {
         if (ems.is(em, Safety.IS_DEGRADED)) {
             return StopBasis.DEGRADED;
         } else if (ems.mover(em, Mover.TAKES_MOVES) == 0) {
-            // The only sign that its heartbeats are of a version that reports stale segments.
+            // Accepting moves is the only sign of an SDK whose heartbeats report stale segments.
             return StopBasis.TOO_OLD;
         }
         return ems.is(em, Safety.HAS_HEARTBEAT) ? StopBasis.INFERRED : StopBasis.AWAITED;

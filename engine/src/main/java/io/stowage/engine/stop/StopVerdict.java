@@ -12,7 +12,10 @@ import io.stowage.engine.state.StopCheckTable.Field;
 import io.stowage.engine.state.Tables;
 import org.jspecify.annotations.Nullable;
 
-/** Combines what is known of each extent manager into the answer to a stop check. Yes needs proof from every one whose data may depend on the set. */
+/**
+ * Combines the evidence from all extent managers into the answer to a stop check. YES requires proof from every one
+ * whose data may depend on the nodes.
+ */
 final class StopVerdict {
     /** How long extent managers have to answer. */
     static final long PATIENCE_MS = 30_000;
@@ -22,7 +25,7 @@ final class StopVerdict {
     private final SpreadReports reports;
     private final StopInference inference;
 
-    /** By row; null: nothing of this extent manager depends on the set. */
+    /** The evidence for each extent manager row, or null if it has no data on the nodes. */
     private final @Nullable StopBasis[] bases;
 
     private int concerned;
@@ -75,7 +78,7 @@ final class StopVerdict {
         return ems.is(em, Safety.REPORTS_SPREAD) ? StopBasis.AWAITED : inference.conclude(em);
     }
 
-    /** Ends a reply with the grounds of the last verdict. */
+    /** Appends each affected extent manager's evidence for the last verdict to the reply. */
     void encode(final CheckStopReplyEncoder reply, final int check) {
         final CheckStopReplyEncoder.EmsEncoder rows = reply.emsCount(concerned);
         for (int em = 0; em < ems.highWater(); em++) {

@@ -1,7 +1,7 @@
 /**
- * Whether a set of nodes may stop. {@code StopCommands} runs the checks and the cluster's one stop lock, {@code HeldMaintenance} keeps a held set in
- * maintenance, and {@code StopVerdict} combines the answers of the extent managers. For one that does not count its extents, {@code StopInference} concludes
- * what it can from sums.
+ * Decides whether a set of nodes may stop. {@code StopCommands} runs the checks and the cluster-wide stop lock,
+ * {@code HeldMaintenance} keeps held nodes in maintenance, and {@code StopVerdict} combines the extent managers'
+ * answers. For one that sends no spread reports, {@code StopInference} infers what it can from space totals.
  */
 @NullMarked
 package io.stowage.engine.stop;

@@ -8,8 +8,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A table as it was before its rows grew: the same header, and of each row the bytes that it had then, one behind the other. So a program that knows longer
- * rows finds the hash of one that does not, and writes the snapshots that it reads.
+ * Presents a table in the layout of an earlier feature level: the same header, followed by a prefix of each row. A
+ * newer build thus computes the same hash as an older one, and writes snapshots that the older one can read.
  */
 final class EarlierRows extends Access<DirectBuffer> {
     private static final int PIECE_LENGTH = 64 << 10;
@@ -18,7 +18,7 @@ final class EarlierRows extends Access<DirectBuffer> {
     private final int rowLength;
     private final int stride;
 
-    /** Rows of {@code stride} bytes, of which the first {@code rowLength} count. */
+    /** Creates a view of the first {@code rowLength} bytes of rows that are {@code stride} bytes apart. */
     EarlierRows(final int headerLength, final int rowLength, final int stride) {
         this.headerLength = headerLength;
         this.rowLength = rowLength;
@@ -46,7 +46,7 @@ final class EarlierRows extends Access<DirectBuffer> {
         }
     }
 
-    /** Into a table of zeros. */
+    /** Expands saved short rows into a table, which must be zeroed. */
     void copy(final DirectBuffer source, final int offset, final int rows, final UnsafeBuffer table) {
         table.putBytes(0, source, offset, headerLength);
         for (int row = 0; row < rows; row++) {
@@ -54,7 +54,10 @@ final class EarlierRows extends Access<DirectBuffer> {
         }
     }
 
-    /** Whatever is read is aligned to its length, for rows and header are multiples of 8: nothing reaches into the next row. */
+    /**
+     * Maps an offset in the short layout to one in the table. No read crosses a row, because reads are aligned and all
+     * lengths are multiples of 8.
+     */
     private int place(final long offset) {
         if (offset < headerLength) {
             return (int) offset;

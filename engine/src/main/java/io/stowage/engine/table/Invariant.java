@@ -3,8 +3,8 @@ package io.stowage.engine.table;
 import io.stowage.engine.InvariantViolation;
 
 /**
- * Assertions that stay on in production. A broken one stops the engine rather than let it corrupt what it guards; no
- * string is built where the condition holds.
+ * Assertions that stay enabled in production. A violation stops the engine before it corrupts more state. A check that
+ * passes builds no string.
  */
 public final class Invariant {
     private Invariant() {}
@@ -12,9 +12,8 @@ public final class Invariant {
     /**
      * Checks a condition that the engine's own code guarantees.
      *
-     * @param condition which must hold.
-     * @param law       that is broken otherwise, in a few words.
-     * @throws InvariantViolation if it does not hold.
+     * @param law a short description of the invariant.
+     * @throws InvariantViolation if the condition is false.
      */
     public static void check(final boolean condition, final String law) {
         if (!condition) {
@@ -23,7 +22,7 @@ public final class Invariant {
     }
 
     /**
-     * Checks that two figures agree.
+     * Checks that a row's stored value equals the recomputed one.
      *
      * @throws InvariantViolation if they differ.
      */

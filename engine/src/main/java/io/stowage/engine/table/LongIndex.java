@@ -3,8 +3,9 @@ package io.stowage.engine.table;
 import org.agrona.BitUtil;
 
 /**
- * From a 64-bit key to a row: open addressing with linear probing and backward-shift deletion (Knuth, TAOCP vol. 3,
- * 6.4, algorithm R), at most half full, so that a look-up touches one or two cache lines.
+ * A hash index from a 64-bit key to a table row. It uses open addressing with linear probing and backward-shift
+ * deletion (Knuth, TAOCP vol. 3, 6.4, algorithm R). It is at most half full, so a lookup touches one or two cache
+ * lines.
  *
  * <pre>
  *   0                8            12       16
@@ -13,18 +14,18 @@ import org.agrona.BitUtil;
  *  +----------------+------------+--------+
  * </pre>
  *
- * <p>Keys that differ in their lowest two bits only have their homes side by side, in one cache line.
+ * <p>Keys that differ only in their lowest two bits hash to the same cache line.
  *
- * <p>An index is never walked, so its layout cannot influence any decision; it is derived from its table and rebuilt after a
- * snapshot is loaded. Keys need not be unique where {@link #firstSlot} and {@link #nextSlot} are used: then a key is a
- * hash and the caller compares the rows.
+ * <p>An index is never iterated, so its layout cannot affect any decision. It is rebuilt from its table after a
+ * snapshot is loaded. With {@link #firstSlot} and {@link #nextSlot}, keys need not be unique: the key is then a hash,
+ * and the caller compares the rows.
  */
 public final class LongIndex {
     private static final int KEY_OFFSET = 0;
     private static final int ROW_OFFSET = KEY_OFFSET + Long.BYTES;
     private static final int STRIDE = 16;
 
-    /** Four slots make a cache line. */
+    /** The key bits that select one of the four slots in a cache line. */
     private static final long NEIGHBOURS = 3;
 
     private final TableBuffer buffer;
@@ -32,11 +33,7 @@ public final class LongIndex {
     private final int limit;
     private int size;
 
-    /**
-     * Takes the memory of an index.
-     *
-     * @param capacity keys at most.
-     */
+    /** Allocates the index for up to {@code capacity} keys. */
     public LongIndex(final TableMemory memory, final int capacity) {
         final int slots = BitUtil.findNextPositivePowerOfTwo(Math.max(16, capacity * 2));
         this.buffer = memory.allocate((long) slots * STRIDE);
@@ -44,7 +41,7 @@ public final class LongIndex {
         this.limit = capacity;
     }
 
-    /** Finds the row of a unique key: its row, or {@link RowTable#NONE}. */
+    /** Returns the row for a unique key, or {@link RowTable#NONE}. */
     public int find(final long key) {
         int slot = home(key);
         while (true) {
@@ -57,22 +54,21 @@ public final class LongIndex {
         }
     }
 
-    /** First slot with a key that need not be unique: a slot, or {@link RowTable#NONE}. */
+    /** Returns the first slot with a possibly non-unique key, or {@link RowTable#NONE}. */
     public int firstSlot(final long key) {
         return probe(key, home(key));
     }
 
-    /** The slot after one, with the same key: a slot, or {@link RowTable#NONE}. */
+    /** Returns the next slot with the same key, or {@link RowTable#NONE}. */
     public int nextSlot(final long key, final int slot) {
         return probe(key, (slot + 1) & mask);
     }
 
-    /** Row in a slot: its row. */
+    /** Returns the row stored in a slot. */
     public int row(final int slot) {
         return buffer.getInt(slot * STRIDE + ROW_OFFSET) - 1;
     }
 
-    /** Adds a key. */
     public void add(final long key, final int row) {
         Invariant.check(size < limit, "an index holds no more keys than its table has rows");
         int slot = home(key);
@@ -83,7 +79,7 @@ public final class LongIndex {
         size++;
     }
 
-    /** Removes the entry of a key and row. */
+    /** Removes the entry with this key and row, which must be present. */
     public void remove(final long key, final int row) {
         int slot = firstSlot(key);
         while (slot != RowTable.NONE && row(slot) != row) {
@@ -94,13 +90,15 @@ public final class LongIndex {
         size--;
     }
 
-    /** Forgets all keys. */
     public void clear() {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
         size = 0;
     }
 
-    /** Moves back every later entry of the run whose home does not lie behind the gap. */
+    /**
+     * Performs backward-shift deletion: moves later entries of the probe sequence into the gap, unless their home slot
+     * is after it.
+     */
     private void closeGap(final int removed) {
         int gap = removed;
         int slot = gap;

@@ -7,7 +7,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows of a fixed stride in off-heap memory, with a free list threaded through the free rows.
+ * The base class of all tables: fixed-length rows in off-heap memory, with a free list threaded through the unused
+ * rows.
  *
  * <pre>
  *   0        4           8          12                      64                64 + stride
@@ -17,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  *  free row: first 4 bytes = next free row + 1 (0: end), the rest zeros
  * </pre>
  *
- * A row is found by its index in O(1), taken and given back in O(1). Which row is taken next depends on the order of
- * the commands only, so that the bytes of the table are the same wherever the same log is applied.
+ * Accessing, allocating and freeing a row are O(1). The next row allocated depends only on the order of commands, so
+ * the same log produces the same bytes everywhere.
  *
- * <p>Rows may grow: new fields are appended to them, and count from their level of the rules on. Below it hash and snapshot are those of the shorter rows.
+ * <p>A new feature level may append fields to the rows. Below that level, hashes and snapshots use the shorter rows.
  */
 public abstract class RowTable {
-    /** No row. */
+    /** The row number that means "no row". */
     public static final int NONE = -1;
 
     private static final int IN_USE_OFFSET = 0;
@@ -40,20 +41,21 @@ public abstract class RowTable {
     private final int capacity;
 
     /**
-     * Takes the memory of a table whose rows never grew.
+     * Allocates a table whose rows have the same length at all feature levels.
      *
-     * @param stride   of a row, bytes, a multiple of 8.
-     * @param capacity rows at most.
+     * @param stride the row length in bytes, a multiple of 8.
+     * @param capacity the maximum number of rows.
      */
     protected RowTable(final TableMemory memory, final String name, final int stride, final int capacity) {
         this(memory, name, new int[] {stride}, capacity);
     }
 
     /**
-     * Takes the memory of a table.
+     * Allocates a table.
      *
-     * @param rowLengths of a row at each level of the rules, from the first to the last that changed it; bytes, multiples of 8. 0: there was no such table yet.
-     * @param capacity   rows at most.
+     * @param rowLengths the row length in bytes at each feature level, from level 1 to the last that changed it. Each
+     *     is a multiple of 8, or 0 if the table did not exist yet.
+     * @param capacity the maximum number of rows.
      */
     protected RowTable(final TableMemory memory, final String name, final int[] rowLengths, final int capacity) {
         this.rowLengths = rowLengths.clone();
@@ -64,32 +66,32 @@ public abstract class RowTable {
         this.buffer = memory.allocate(HEADER_LENGTH + (long) stride * capacity);
     }
 
-    /** Name for snapshots and messages. */
+    /** Returns the table's name, for messages and usage reports. */
     public final String name() {
         return name;
     }
 
-    /** Rows at most. */
+    /** Returns the maximum number of rows. */
     public final int capacity() {
         return capacity;
     }
 
-    /** Rows in use. */
+    /** Returns the number of rows in use. */
     public final int count() {
         return buffer.getInt(IN_USE_OFFSET);
     }
 
-    /** One more than the highest row that is used or free for use again: where an ordered walk may stop. */
+    /** Returns one more than the highest row that is in use or on the free list. Scans can stop there. */
     public final int highWater() {
         return buffer.getInt(HIGH_WATER_OFFSET);
     }
 
-    /** Whether another row can be taken: false at the limit. */
+    /** Returns whether all rows are in use. */
     public final boolean isFull() {
         return count() == capacity;
     }
 
-    /** Takes a row, all zeros: its index, or {@link #NONE} at the limit. */
+    /** Allocates a zeroed row and returns its index, or {@link #NONE} if the table is full. */
     protected final int take() {
         final int freeHead = buffer.getInt(FREE_HEAD_OFFSET) - 1;
         final int row;
@@ -109,9 +111,10 @@ public abstract class RowTable {
     }
 
     /**
-     * Gives a row back and zeroes it. The highest row leaves the table if no other is free, which is when it was taken from
-     * there: the row that was freed first can never be the highest, so that this undoes {@link #take()} exactly. Rows that are given back in the reverse order in which they were taken leave the table
-     * as it was, byte for byte: what is tried and taken back leaves no trace in the state.
+     * Frees and zeroes a row. If it is the highest row and the free list is empty, the high-water mark is lowered
+     * instead of listing it. This exactly undoes {@link #take()}, because the first row put on the free list is never
+     * the highest. Freeing rows in reverse order of allocation therefore restores the table byte for byte, and a
+     * rolled-back attempt leaves no trace in the state.
      */
     protected final void give(final int row) {
         buffer.setMemory(offset(row), stride, (byte) 0);
@@ -124,7 +127,7 @@ public abstract class RowTable {
         buffer.putInt(IN_USE_OFFSET, count() - 1);
     }
 
-    /** Gives the highest row back, for tables that are kept dense and never thread a free list. */
+    /** Frees the highest row of a dense table, which is one without a free list. */
     protected final void dropLast() {
         final int last = highWater() - 1;
         Invariant.check(count() == last + 1, "a dense table has no free rows");
@@ -133,48 +136,43 @@ public abstract class RowTable {
         buffer.putInt(IN_USE_OFFSET, last);
     }
 
-    /** Where a row starts: offset in {@link #buffer}. */
+    /** Returns a row's byte offset in {@link #buffer}. */
     protected final int offset(final int row) {
         return HEADER_LENGTH + row * stride;
     }
 
-    /** Whether the table is part of the state: false where it came with a later one. */
+    /** Returns whether the table exists at a feature level. */
     public final boolean isPartOf(final int level) {
         return rowLength(level) != 0;
     }
 
     /**
-     * Rows that saved bytes hold.
+     * Returns the number of rows in a saved table of {@code length} bytes.
      *
-     * @param level of the rules at which they were saved.
+     * @param level the feature level at which it was saved.
      */
     public final int rowsIn(final int length, final int level) {
         return (length - HEADER_LENGTH) / rowLength(level);
     }
 
-    /**
-     * Bytes that hold all there is: header and rows up to the high water mark.
-     *
-     * @param level of the rules: what came with later ones does not count.
-     * @return length, bytes.
-     */
+    /** Returns the bytes of the header and the rows below the high-water mark, in a feature level's layout. */
     public final int usedLength(final int level) {
         return HEADER_LENGTH + rowLength(level) * highWater();
     }
 
-    /** Hash over {@link #usedLength} bytes, XXH3. */
+    /** Returns the XXH3 hash of the {@link #usedLength} bytes. */
     public final long hash(final long seed, final int level) {
         return hash(seed, level, 0, usedLength(level));
     }
 
-    /** Hash over a part of these bytes; offset and length are multiples of 8. */
+    /** Returns the XXH3 hash of part of the {@link #usedLength} bytes. Offset and length must be multiples of 8. */
     public final long hash(final long seed, final int level, final int offset, final int length) {
         return rowLength(level) == stride
                 ? LongHashFunction.xx3(seed).hashMemory(buffer.addressOffset() + offset, length)
                 : earlier(level).hash(buffer, offset, length, seed);
     }
 
-    /** Hands the used bytes to a snapshot. */
+    /** Writes the used bytes to a snapshot, in a feature level's layout. */
     public final void handTo(final SnapshotSink sink, final int level) {
         if (rowLength(level) == stride) {
             sink.onBytes(buffer, 0, usedLength(level));
@@ -191,16 +189,16 @@ public abstract class RowTable {
         return new EarlierRows(HEADER_LENGTH, rowLength(level), stride);
     }
 
-    /** Forgets all rows. */
+    /** Zeroes the whole table, which removes all rows. */
     public final void wipe() {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
     }
 
     /**
-     * Has the rows in use end as early as may be, and so fit into a table with less room: free rows at the end leave, and where rows can move, the last ones
-     * fill the gaps. Takes memory and time, and is for a load alone.
+     * Compacts the table so that it fits a smaller capacity: drops trailing free rows and, if allowed, moves the last
+     * rows into gaps. It is slow and allocates, so use it only while loading a snapshot.
      *
-     * @param moves tells all that point to a row where it stands now; null where too many do, and rows stay where they are.
+     * @param moves updates the references to each moved row; null if rows must not move.
      */
     protected final void pack(final @Nullable Moves moves) {
         final BitSet free = new BitSet(highWater());
@@ -226,22 +224,22 @@ public abstract class RowTable {
         buffer.putInt(FREE_HEAD_OFFSET, next);
     }
 
-    /** Drops free rows at the end, so that the rest fits into a table with less room. */
+    /** Drops trailing free rows, so that the table fits a smaller capacity. */
     public final void trim() {
         pack(null);
     }
 
-    /** Hears of rows that move. */
+    /** Is notified of rows moved by compaction. */
     @FunctionalInterface
     protected interface Moves {
-        /** The bytes of a row were copied to another place. */
+        /** Called after a row has been copied to the index {@code row}. */
         void moved(int row);
     }
 
     /**
-     * Puts the rows of another table of the same kind in place of all there is; indexes must be rebuilt afterwards.
+     * Replaces all rows with those of another table of the same kind. Indexes must be rebuilt afterwards.
      *
-     * @param other with no more rows than this one can take.
+     * @param other a table whose rows fit in this one's capacity.
      */
     public final void copyFrom(final RowTable other) {
         final int newest = rowLengths.length;
@@ -249,13 +247,12 @@ public abstract class RowTable {
     }
 
     /**
-     * Puts saved bytes in place of all there is; indexes must be rebuilt afterwards.
+     * Replaces all rows with saved bytes. Indexes must be rebuilt afterwards.
      *
-     * @param source of the bytes.
-     * @param length that {@link #usedLength} was.
-     * @param level  of the rules at which they were saved; what came with later ones is zero.
-     * @throws TooManyRowsException     if they are more rows than this table can take.
-     * @throws IllegalArgumentException if they are no rows of this table.
+     * @param length the {@link #usedLength} of the saved table.
+     * @param level the feature level at which it was saved; fields added later are set to zero.
+     * @throws TooManyRowsException if the rows exceed this table's capacity.
+     * @throws IllegalArgumentException if the length does not match the saved row count.
      */
     public final void copyFrom(final DirectBuffer source, final int offset, final int length, final int level) {
         final int rows = length < HEADER_LENGTH ? NONE : source.getInt(offset + HIGH_WATER_OFFSET);

@@ -4,14 +4,14 @@ import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Memory of a table. Offsets come from row numbers and layouts of our own, never from a message, so that a server may do without
- * the check of each access that Agrona's buffers make; tests never do.
+ * The off-heap buffer of a table, with optional bounds checks. Offsets come from row numbers and fixed layouts, never
+ * from messages, so a server can safely skip Agrona's checks. Tests keep them.
  *
- * <p>With {@code -Dio.stowage.bounds.unchecked=true}, which the launcher sets for servers and benchmarks, an access outside the
- * memory is not found.
+ * <p>With {@code -Dio.stowage.bounds.unchecked=true}, which the launcher sets for servers and benchmarks, an
+ * out-of-bounds access goes undetected.
  */
 public final class TableBuffer extends UnsafeBuffer {
-    /** Whether each access to memory is checked. */
+    /** Whether memory accesses are bounds-checked. */
     public static final boolean IS_CHECKED = !Boolean.getBoolean("io.stowage.bounds.unchecked");
 
     private final long address;

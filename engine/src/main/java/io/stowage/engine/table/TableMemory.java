@@ -6,25 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Zeroed off-heap memory of all tables of one engine, given back together. A shared arena, so that the thread that
- * closes the engine need not be the one that built it; the tables themselves are single-threaded.
+ * Allocates the zeroed off-heap memory for all tables of one engine, and frees it together. The arena is shared so that
+ * any thread can close the engine; the tables themselves are single-threaded.
  */
 public final class TableMemory implements AutoCloseable {
-    /** Rows start on a cache line of this many bytes. */
+    /** The size of a cache line in bytes, to which all allocations are aligned. */
     public static final int CACHE_LINE_LENGTH = 64;
 
     private final Arena arena = Arena.ofShared();
     private final List<MemorySegment> segments = new ArrayList<>();
     private long allocatedBytes;
 
-    /** Creates a source of memory. */
     public TableMemory() {}
 
     /**
-     * Takes memory, zeroed and touched.
+     * Allocates zeroed, pre-touched memory.
      *
-     * @param length bytes, at most 2 GiB.
-     * @return a buffer over it, valid until {@link #close()}.
+     * @param length the size in bytes, less than 2 GiB.
+     * @return a buffer that is valid until {@link #close()}.
      */
     public TableBuffer allocate(final long length) {
         if (length > Integer.MAX_VALUE - CACHE_LINE_LENGTH) {
@@ -36,12 +35,11 @@ public final class TableMemory implements AutoCloseable {
         return new TableBuffer(segment.address(), (int) length);
     }
 
-    /** What was taken so far, bytes. */
     public long allocatedBytes() {
         return allocatedBytes;
     }
 
-    /** What was taken so far, for a host that wants to tell the kernel how to treat it: read-only views, one for each {@link #allocate}. */
+    /** Returns a read-only view of each allocation, for example so that the server can lock it in RAM. */
     public List<MemorySegment> segments() {
         return segments.stream().map(MemorySegment::asReadOnly).toList();
     }

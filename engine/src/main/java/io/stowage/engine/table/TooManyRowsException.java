@@ -1,6 +1,6 @@
 package io.stowage.engine.table;
 
-/** A snapshot is as it was written, but holds more than an engine with these limits can. */
+/** Thrown when a snapshot is intact but has more rows than the engine's limits allow. */
 public final class TooManyRowsException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
@@ -9,9 +9,9 @@ public final class TooManyRowsException extends IllegalArgumentException {
     }
 
     /**
-     * Says so.
+     * Creates the exception.
      *
-     * @param message which limits are too low, and what would do.
+     * @param message names the limits that are too low, and the values needed.
      */
     public TooManyRowsException(final String message) {
         super(message);

@@ -1,7 +1,7 @@
 /**
- * What every off-heap table is made of: memory, rows of a fixed stride with a free list, and an index by key.
+ * Building blocks for the off-heap tables: memory, fixed-length rows with a free list, and a hash index.
  *
- * <p>Used by the tables of the other packages of the engine only.
+ * <p>Only the engine uses this package.
  */
 @NullMarked
 package io.stowage.engine.table;

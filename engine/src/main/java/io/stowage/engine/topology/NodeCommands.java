@@ -21,7 +21,7 @@ import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
 import org.agrona.DirectBuffer;
 
-/** Registration, moves and removal of nodes. */
+/** Handles the commands that register, move, rename and remove nodes. */
 public final class NodeCommands {
     private final ClusterTable cluster;
     private final Topology topology;
@@ -37,11 +37,6 @@ public final class NodeCommands {
     private final RemoveNodeDecoder removeNode = new RemoveNodeDecoder();
     private final RegisterNodeReplyEncoder registerReply = new RegisterNodeReplyEncoder();
 
-    /**
-     * Creates the handler.
-     *
-     * @param renumbering for nodes that have got another address.
-     */
     public NodeCommands(
             final Tables tables, final Topology topology, final Renumbering renumbering, final Replies replies) {
         cluster = tables.cluster;
@@ -53,7 +48,7 @@ public final class NodeCommands {
         this.replies = replies;
     }
 
-    /** Makes a node known; idempotent by its data IP. */
+    /** Registers a node. It is idempotent, with the data IP address as the key. */
     public void registerNode(final CommandContext command) {
         registerNode.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int name = command.messageOffset() + RegisterNodeDecoder.nameEncodingOffset();
@@ -94,7 +89,7 @@ public final class NodeCommands {
                 replies.send(command, ResultCode.CONFLICT, Reason.NODE_DIFFERS, nodes.id(known), 0);
             }
         } else if (known == RowTable.NONE && isOfRemovedChunk(command)) {
-            // A daemon that still runs must not bring back the node that was removed with its chunk.
+            // A daemon that is still running must not recreate a node that was removed with its chunk.
             replies.send(
                     command,
                     ResultCode.CONFLICT,
@@ -110,7 +105,7 @@ public final class NodeCommands {
                 replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, 0, 0);
             } else {
                 if (nodes.hasFormerName(known)) {
-                    // An operator has named it already.
+                    // An operator has already renamed the node, so that name stays.
                     nodes.formerName(known, names.buffer, PlaceNames.NODE);
                 } else {
                     nodes.name(known, names.buffer, PlaceNames.NODE);
@@ -138,7 +133,7 @@ public final class NodeCommands {
         return cluster.level() >= RulesLevel.V0_2;
     }
 
-    /** Takes the names of a place; false where one is not well formed. */
+    /** Reads the zone, rack and brick names at the given message offsets. Returns false if any is malformed. */
     private boolean readPlace(final CommandContext command, final int zone, final int rack, final int brick) {
         final DirectBuffer buffer = command.buffer();
         final int message = command.messageOffset();
@@ -181,7 +176,7 @@ public final class NodeCommands {
         reply(command, node);
     }
 
-    /** Moves a node with all its chunks. */
+    /** Moves a node with all its chunks to another zone, rack or brick. */
     public void moveNode(final CommandContext command) {
         moveNode.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int node = nodes.findById((int) moveNode.node());
@@ -201,7 +196,7 @@ public final class NodeCommands {
         }
     }
 
-    /** Gives a node another name; its data IP is what it is known by. */
+    /** Renames a node. Its data IP address still identifies it. */
     public void renameNode(final CommandContext command) {
         renameNode.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int name = command.messageOffset() + RenameNodeDecoder.nameEncodingOffset();
@@ -230,7 +225,7 @@ public final class NodeCommands {
         nodes.placed(node);
     }
 
-    /** Forgets a node that has no chunks. */
+    /** Handles {@code RemoveNode}, which is refused while the node has chunks. */
     public void removeNode(final CommandContext command) {
         removeNode.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int node = nodes.findById((int) removeNode.node());
@@ -244,7 +239,7 @@ public final class NodeCommands {
         }
     }
 
-    /** Forgets a node without chunks. */
+    /** Deletes a node, which must have no chunks, and announces the topology change. */
     public void remove(final CommandContext command, final int node) {
         topology.remove(node);
         topology.changed(command);

@@ -6,8 +6,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The names of a node and of its place, one behind the other, as the tables take them: from level 2 of the rules on without the blanks around
- * them.
+ * A buffer with a node's name and its zone, rack and brick names, in the form that the tables store. From feature level
+ * 2 on, surrounding spaces are trimmed.
  */
 final class PlaceNames {
     static final int NODE = 0;
@@ -15,7 +15,7 @@ final class PlaceNames {
     static final int RACK = ZONE + Names.LENGTH;
     static final int BRICK = RACK + Names.LENGTH;
 
-    /** Where a node stands that nobody has placed. */
+    /** The location of a node for which none was given. */
     static final PlaceNames DEFAULT = new PlaceNames();
 
     static {
@@ -41,7 +41,7 @@ final class PlaceNames {
         return !Names.isEmpty(buffer, BRICK);
     }
 
-    /** Where the name of a level of the topology begins. */
+    /** Returns the offset of the name for a {@code DomainTable} level. */
     static int offset(final int level) {
         return ZONE + level * Names.LENGTH;
     }

@@ -17,7 +17,9 @@ import io.stowage.engine.table.RowTable;
 import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Creation and removal of storage pools. The pool that requests mean when they name none is always there. */
+/**
+ * Handles the commands that create and remove pools. The default pool, used by requests that name none, always exists.
+ */
 public final class PoolCommands {
     private final ClusterTable cluster;
     private final PoolTable pools;

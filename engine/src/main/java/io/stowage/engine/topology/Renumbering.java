@@ -12,8 +12,9 @@ import io.stowage.engine.table.RowTable;
 import java.util.function.IntConsumer;
 
 /**
- * A node that has got another address stays the node that it was, with its id, place and chunks. It is known by two things together: one of its chunks registers it, and
- * under its name, or the one before a rename. Under another name the disk was moved to another machine. From level 3 of the rules on.
+ * Recognizes a node whose IP address has changed, so that it keeps its ID, location and chunks (feature level 3 and
+ * later). This requires that one of its chunks registers it under its current or former name. A different name means
+ * that the disk was moved to another machine.
  */
 public final class Renumbering {
     private final ClusterTable cluster;
@@ -24,9 +25,9 @@ public final class Renumbering {
     private final IntConsumer voidClaims;
 
     /**
-     * Chunks are changed by a later package, so it is called back.
+     * Creates the handler. It takes a callback because this package may not depend on the one that changes chunks.
      *
-     * @param voidClaims of the chunks on a node, given its row.
+     * @param voidClaims revokes the claims on a node's chunks, given the node's row.
      */
     public Renumbering(final Tables tables, final Topology topology, final IntConsumer voidClaims) {
         cluster = tables.cluster;
@@ -38,9 +39,9 @@ public final class Renumbering {
     }
 
     /**
-     * Gives the sender's node the address that it registers, if that is what has happened.
+     * Updates the address of the sender's node, if the registration shows that it has changed.
      *
-     * @return false where that has to wait: chunks at the old address or at the new one do not count as silent yet.
+     * @return false if the change must wait, because chunks at the old or new address have not timed out yet.
      */
     boolean follow(final CommandContext command, final PlaceNames names, final long ipHigh, final long ipLow) {
         final int chunk = cluster.level() >= RulesLevel.V0_3
@@ -58,7 +59,7 @@ public final class Renumbering {
             return false;
         }
         if (there != RowTable.NONE) {
-            // Its address is taken: it has the one that became free until it tells its own.
+            // The node that had this address gets the old one, until it registers its own.
             nodes.ip(there, nodes.ipHigh(node), nodes.ipLow(node));
             voidClaims.accept(there);
         }
@@ -73,7 +74,10 @@ public final class Renumbering {
         return node != RowTable.NONE && nodes.answersTo(node, names.buffer, PlaceNames.NODE);
     }
 
-    /** Whether other chunks of the node speak long after this one's last word: then the disk has left, for a machine of the same name. */
+    /**
+     * Returns whether another chunk of the node was still responsive after this one timed out. If so, the disk has
+     * moved to another machine with the same name.
+     */
     private boolean wentOnWithout(final int node, final int chunk) {
         final long silentAtMs = chunks.aliveAtMs(chunk) + config.value(Setting.CHUNK_SESSION_TIMEOUT_MS);
         for (int other = nodes.firstChunk(node); other != RowTable.NONE; other = chunks.nextOnNode(other)) {

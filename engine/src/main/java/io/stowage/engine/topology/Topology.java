@@ -19,8 +19,8 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
- * Where nodes stand, and the two versions that tell everybody when that changed. Zones, racks and bricks come and go with
- * the nodes that name them.
+ * Maintains the nodes' locations, and announces changes through the topology and node map versions. Zones, racks and
+ * bricks are created and deleted with their nodes.
  */
 public final class Topology {
     private final ClusterTable cluster;
@@ -48,9 +48,9 @@ public final class Topology {
     }
 
     /**
-     * Makes a node that nobody has placed yet, for a chunk that registers on an unknown address.
+     * Creates a node in the default location, for a chunk that registers at an unknown address.
      *
-     * @return its row, or {@link RowTable#NONE} at a limit.
+     * @return its row, or {@link RowTable#NONE} if a table is full.
      */
     public int createUnplaced(final long ipHigh, final long ipLow) {
         return create(ipHigh, ipLow, PlaceNames.DEFAULT);
@@ -67,7 +67,7 @@ public final class Topology {
         return node;
     }
 
-    /** A chunk was found on another node: the one that it has left goes with its last chunk. */
+    /** Deletes a node if its last chunk has moved to another node. */
     public void removeIfEmpty(final int node) {
         if (nodes.chunks(node) == 0) {
             remove(node);
@@ -82,7 +82,7 @@ public final class Topology {
         cluster.raiseNodeMapVersion();
     }
 
-    /** A place names at most three domains that are not known yet. */
+    /** Returns whether the domain table has rows for a new location, which needs at most three. */
     boolean hasRoomForPlace() {
         return domains.count() + DomainTable.BRICK + 1 <= domains.capacity();
     }
@@ -114,7 +114,10 @@ public final class Topology {
                 : domains.hasName(domain, names.buffer, offset);
     }
 
-    /** Raises the topology version and tells everybody. */
+    /**
+     * Increments the topology version, invalidates what depends on it, and notifies extent managers, the service
+     * manager and operators.
+     */
     public void changed(final CommandContext command) {
         cluster.raiseTopologyVersion(command.timestampMs());
         safety.outdateAll();
@@ -129,7 +132,10 @@ public final class Topology {
         replies.announce(command, Role.OPERATOR, topologyChanged.encodedLength());
     }
 
-    /** Announces that the topology has become stable, once. The state remembers that, because ticks can be far apart. */
+    /**
+     * Announces once that the topology has become stable. The announced version is stored in the state, because ticks
+     * can be far apart.
+     */
     public void onTick(final CommandContext command) {
         if (!cluster.isTopologyStable(command.timestampMs(), config)) {
             cluster.announcedStableVersion(0);
@@ -165,9 +171,8 @@ public final class Topology {
     }
 
     /**
-     * A domain beside which a place would get another one whose name differs in blanks and case alone: for people they are the same.
-     *
-     * @return its id; 0: there is none.
+     * Returns the ID of an existing domain whose name differs only in spaces and letter case from one that this
+     * location would create, or 0. People would confuse the two.
      */
     int findLookalike(final PlaceNames names) {
         if (cluster.level() < RulesLevel.V0_2) {
@@ -179,7 +184,7 @@ public final class Topology {
                 level++) {
             final int known = find(level, parent, names);
             if (known == RowTable.NONE) {
-                // In a domain that is new there is no other one.
+                // Lower levels need no check, because a new domain has no children.
                 final int similar = domains.findSimilar(level, parent, names.buffer, PlaceNames.offset(level));
                 return similar == RowTable.NONE ? 0 : domains.id(similar);
             }
