@@ -16,18 +16,23 @@ import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A media driver that carries hundreds of streams: that of a server, or of a process with many clients. Aeron's own settings are made for
- * few streams with much in them. What the system property of a setting says is left as it is.
+ * An Aeron media driver tuned for hundreds of streams, as in a server or a process with many clients. Aeron's defaults
+ * suit a few busy streams. Settings given as system properties are not overridden. This driver differs as follows:
  *
- * <pre>
- *   a datagram of each socket in a turn        all that wait: {@link CrowdedReceiveEndpoint}, {@link CrowdedSendEndpoint}
- *   a turn begins at once while anything came   heartbeats alone leave the processor a rest: {@link DriverNews}
- *   128 KiB wait at a socket                    4 MiB, as far as the system allows
- *   what is missing is asked for every 0.1 ms   every 10 ms, so that a loss at all streams does not cause the next one
- * </pre>
+ * <ul>
+ *   <li>Each duty cycle reads the queued datagrams of a socket in bulk, rather than one: see
+ *       {@link CrowdedReceiveEndpoint} and {@link CrowdedSendEndpoint}.
+ *   <li>Heartbeats alone do not keep the driver from idling: see {@link DriverNews}.
+ *   <li>Socket receive buffers are 4 MiB rather than 128 KiB, if the system allows it.
+ *   <li>NAKs are repeated every 10 ms rather than every 0.1 ms, so that packet loss on all streams does not cause
+ *       further loss.
+ * </ul>
  */
 public final class CrowdedDriver implements AutoCloseable {
-    /** Heartbeats of a thousand streams for some tenths of a second, for which a driver may not run on a busy machine. */
+    /**
+     * The desired socket receive buffer size. It holds the heartbeats of a thousand streams for the few hundred
+     * milliseconds that a busy machine may not schedule the driver.
+     */
     public static final int RECEIVE_BUFFER_BYTES = 4 << 20;
 
     private static final long NAK_DELAY_NS = TimeUnit.MICROSECONDS.toNanos(100);
@@ -43,9 +48,9 @@ public final class CrowdedDriver implements AutoCloseable {
     }
 
     /**
-     * Starts it.
+     * Starts a driver.
      *
-     * @param context of the driver, with the idle strategies that it shall have.
+     * @param context the driver's settings, with its idle strategies already set.
      * @return the driver, to be closed by the caller.
      */
     public static CrowdedDriver launch(final MediaDriver.Context context) {
@@ -74,14 +79,17 @@ public final class CrowdedDriver implements AutoCloseable {
         return new CrowdedDriver(driver, news.watch(context.cncFile()));
     }
 
-    /** Clients of another user could not use it anyway: they have to write into its files. */
+    /**
+     * Starts a driver and restricts its directory to the owner. Other users' clients could not use it anyway, because
+     * they need write access.
+     */
     private static MediaDriver launchForOwner(final MediaDriver.Context context) {
         final MediaDriver driver = MediaDriver.launch(context);
         OwnerOnly.close(context.aeronDirectory().toPath());
         return driver;
     }
 
-    /** The driver itself: running until this is closed. */
+    /** Returns the underlying media driver, which runs until this object is closed. */
     public MediaDriver driver() {
         return driver;
     }

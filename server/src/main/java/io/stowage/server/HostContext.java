@@ -23,9 +23,10 @@ import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server or a member of a cluster is launched with. The settings are in {@link #config()}, and {@link Key} declares and explains them;
- * the accessors here and in {@link #sessions()}, {@link #media()} and {@link #journal()} are only shorter ways to some of them, and a new
- * setting needs none. Fluent; concluded once, by who launches it. Not thread-safe.
+ * The launch settings common to a standalone server and a cluster member. The values are in {@link #config()}, and
+ * {@link Key} declares and documents them. The accessors here and in {@link #sessions()}, {@link #media()} and
+ * {@link #journal()} are shortcuts, and a new setting needs none. Launching concludes the context, after which it
+ * cannot be changed. Not thread-safe.
  */
 public abstract class HostContext<C extends HostContext<C>> implements ListenerSettings {
     private static final int MIN_COMMAND_BYTES = 4 << 10;
@@ -47,7 +48,7 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
         this.journal = new Journal.Context(config);
     }
 
-    /** {@return the value of each key, to be changed there} */
+    /** {@return the mutable values of all configuration keys} */
     @Override
     public HostConfig config() {
         return config;
@@ -56,31 +57,36 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
     /** {@return this context} */
     protected abstract C self();
 
-    /** {@return settings of the sessions, to be changed there} */
+    /** {@return the mutable session settings} */
     @Override
     public SessionContext sessions() {
         return sessions;
     }
 
-    /** {@return settings of media driver and channels, to be changed there; a member always has a driver of its own, and listens where the members are} */
+    /**
+     * Returns the mutable settings of the media driver and channels. A member always uses an embedded driver, and
+     * listens on its address in the member list.
+     */
     @Override
     public MediaContext media() {
         return media;
     }
 
-    /** {@return settings of the journal, to be changed there; its directory, clock and error handler are those of the host} */
+    /**
+     * Returns the mutable journal settings. The journal shares its directory, clock and error handler with the host.
+     */
     public Journal.Context journal() {
         return journal;
     }
 
-    /** Journal, snapshots, lock and error log. Created if it is not there. */
+    /** Sets the data directory, which holds the journal, snapshots, lock and error log. It is created if missing. */
     public C directory(final Path value) {
         requireNotConcluded();
         directory = value;
         return self();
     }
 
-    /** {@return directory of the host} */
+    /** {@return the data directory} */
     @Override
     public Path directory() {
         return Objects.requireNonNull(directory, "directory is not set");
@@ -131,9 +137,9 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
     }
 
     /**
-     * Secrets of the roles, as {@link SessionContext#secrets(Secrets)}.
+     * Sets the secret of each role; a shortcut for {@link SessionContext#secrets(Secrets)}.
      *
-     * @param value secrets, or {@link Secrets#NONE}.
+     * @param value the secrets, or {@link Secrets#NONE}.
      */
     public C secrets(final Secrets value) {
         sessions.secrets(value);
@@ -168,9 +174,9 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
     }
 
     /**
-     * Told about errors that do not stop the host, beside the error log in the directory, which counts distinct ones.
+     * Sets a handler that receives the host's errors, in addition to the error log in the data directory.
      *
-     * @param value handler that may be called from any thread, or null.
+     * @param value a handler that may be called from any thread, or null.
      */
     public C errorHandler(final @Nullable ErrorHandler value) {
         requireNotConcluded();
@@ -178,16 +184,16 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
         return self();
     }
 
-    /** {@return told about errors, beside the error log} */
+    /** {@return the additional error handler, or null} */
     public @Nullable ErrorHandler errorHandler() {
         return errorHandler;
     }
 
     /**
-     * Called by a thread of the host where it ended by itself; its {@code failure()} says why. A member may call it more than once, and
-     * where Aeron Cluster itself gave up the error log has the reason.
+     * Sets a hook that a host thread calls when the host stops on its own; the host's {@code failure()} gives the
+     * reason. A member may call it more than once. If Aeron Cluster itself terminated, the reason is in the error log.
      *
-     * @param value hook; must not close the host itself.
+     * @param value the hook, which must not close the host.
      */
     public C terminationHook(final Runnable value) {
         requireNotConcluded();
@@ -195,15 +201,15 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
         return self();
     }
 
-    /** {@return called where the host ended by itself} */
+    /** {@return the hook that is called when the host stops on its own} */
     public Runnable terminationHook() {
         return terminationHook;
     }
 
     /**
-     * Where the host tells of itself over HTTP: metrics, health, readiness.
+     * Configures the admin listener, which serves metrics, health and readiness over HTTP.
      *
-     * @param value null: nowhere.
+     * @param value the settings, or null to disable it.
      */
     public C admin(final @Nullable AdminSettings value) {
         requireNotConcluded();
@@ -211,35 +217,38 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
         return self();
     }
 
-    /** {@return where the host tells of itself; default: nowhere} */
+    /** {@return the admin listener's settings, or null (the default) if it is disabled} */
     public @Nullable AdminSettings admin() {
         return admin;
     }
 
-    /** What serves JSON at the door for TLS, should that be open. Default: nothing, so the door takes frames only. */
+    /**
+     * Sets the factory of the JSON API on the TLS listener. By default there is none, and the listener accepts only
+     * binary frames.
+     */
     public C https(final Function<DoorHost, HttpsSide> value) {
         requireNotConcluded();
         https = value;
         return self();
     }
 
-    /** {@return what serves JSON at the door for TLS} */
+    /** {@return the factory of the JSON API on the TLS listener, or null} */
     @Override
     public @Nullable Function<DoorHost, HttpsSide> https() {
         return https;
     }
 
-    /** {@return where the door for TLS listens; null: nowhere} */
+    /** {@return the address of the TLS listener, or null if it is disabled} */
     public @Nullable TlsEndpoint tlsEndpoint() {
         final String told = config.text(Key.TLS_ENDPOINT).strip();
         return told.isEmpty() || told.equalsIgnoreCase("none") ? null : TlsEndpoint.parse(told);
     }
 
-    /** Ends the time of changes, and checks what servers and members have in common. */
+    /** Freezes the settings, and validates those common to servers and members. */
     protected final void concludeHost() {
         config.conclude();
         require(directory != null, "directory is not set: specify the data directory");
-        // These check themselves when they are made: better now than half way through the start.
+        // These validate their values on construction. Fail now rather than halfway through startup.
         limits();
         snapshots();
         machine();
@@ -248,7 +257,7 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
         journal.directory(directory());
     }
 
-    /** The longest command that fits into a batch of the journal, bytes. */
+    /** Returns the length in bytes of the longest command that fits into a journal batch. */
     protected final int longestCommandOfBatch() {
         return journal.maxBatchBytes()
                 - JournalLayout.BATCH_HEADER_LENGTH
@@ -257,9 +266,9 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
     }
 
     /**
-     * Checks {@link #maxCommandBytes}.
+     * Validates {@link #maxCommandBytes}.
      *
-     * @param longest that fits, bytes.
+     * @param longest the upper limit, in bytes.
      */
     protected final void checkCommandLength(final int longest, final String where) {
         require(
@@ -268,15 +277,15 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
                         + where + ": " + maxCommandBytes());
     }
 
-    /** A setting may be changed before the launch only. */
+    /** Throws if the host has been launched, after which settings cannot change. */
     protected final void requireNotConcluded() {
         config.requireNotConcluded();
     }
 
     /**
-     * What has to hold of the settings.
+     * Checks a condition on the settings.
      *
-     * @throws ServerException if it does not.
+     * @throws ServerException if it is false.
      */
     public static void require(final boolean condition, final String message) {
         if (!condition) {

@@ -8,7 +8,7 @@ public final class HostFailedException extends ServerException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** The message becomes the last line of the process, so it names the cause. */
+    /** Creates the exception. The message is the last line that the process prints, so it should name the cause. */
     public HostFailedException(final String message, final @Nullable Throwable cause) {
         super(message, cause);
     }

@@ -9,28 +9,31 @@ import org.agrona.concurrent.NoOpIdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-/** What a thread does when there is nothing to do: processor time against latency. */
+/** How a thread waits when it has no work: a trade-off between CPU time and latency. */
 public enum IdleStrategyKind {
-    /** Spins, then yields, then parks for up to 100 microseconds, and for up to a millisecond while nobody asks: for machines that are shared. The default. */
+    /**
+     * Spins, then yields, then parks for up to 100 microseconds, or longer while no requests arrive. Suits shared
+     * machines, and is the default.
+     */
     BACKOFF,
 
-    /** Yields: a core of its own at most times, microseconds of latency. */
+    /** Yields. Uses most of a core, and adds microseconds of latency. */
     YIELD,
 
-    /** Spins: takes one core wholly. */
+    /** Spins. Uses a whole core. */
     SPIN,
 
-    /** Polls without any pause: takes one core wholly, and its sibling's share too. */
+    /** Polls without a spin-wait hint. Uses a whole core and slows its sibling hyperthread. */
     NONE,
 
-    /** Sleeps for a millisecond: for servers that have all the time in the world. */
+    /** Sleeps for a millisecond. For servers whose latency does not matter. */
     SLEEP;
 
     /**
-     * A strategy by its name.
+     * Returns the kind with the given name.
      *
-     * @param name backoff, yield, spin, none or sleep; case does not matter.
-     * @throws ServerException if there is none of that name.
+     * @param name backoff, yield, spin, none or sleep, ignoring case.
+     * @throws ServerException if the name is unknown.
      */
     public static IdleStrategyKind of(final String name) {
         for (final IdleStrategyKind kind : values()) {
@@ -42,12 +45,12 @@ public enum IdleStrategyKind {
                 "there is no idle strategy '" + name + "'; choose backoff, yield, spin, none or sleep");
     }
 
-    /** A new strategy of this kind; each thread needs its own. */
+    /** Creates a strategy of this kind. Each thread needs its own. */
     public IdleStrategy create() {
         return create(() -> false);
     }
 
-    /** The same for a thread of a host that tells when no client has a session. */
+    /** Creates a strategy that may park for longer while the supplier reports that no client has a session. */
     IdleStrategy create(final BooleanSupplier isDeserted) {
         return switch (this) {
             case BACKOFF -> new QuietIdleStrategy(isDeserted);

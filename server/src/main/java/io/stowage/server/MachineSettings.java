@@ -3,16 +3,16 @@ package io.stowage.server;
 import io.stowage.probe.CpuSet;
 
 /**
- * What the server takes of its machine for itself.
+ * The server's settings for CPU pinning and memory locking.
  *
- * @param cpus       CPUs that the loop's thread may run on, as {@code "3"} or {@code "2-3,6"}; empty: any.
- * @param lockMemory whether the engine's tables are kept from being swapped out.
+ * @param cpus the CPUs that the main loop may run on, such as {@code "3"} or {@code "2-3,6"}; empty for any.
+ * @param lockMemory whether to lock the engine's tables in memory, so that they are not swapped out.
  */
 public record MachineSettings(String cpus, boolean lockMemory) {
     /**
-     * Checks the list of CPUs.
+     * Validates the CPU list.
      *
-     * @throws IllegalArgumentException if it is none.
+     * @throws IllegalArgumentException if it is malformed.
      */
     public MachineSettings {
         if (!cpus.isEmpty()) {

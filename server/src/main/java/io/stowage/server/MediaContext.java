@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
-/** What the media driver and its channels need of a host's settings: the keys {@code media.*}, which {@link Key} explains. */
+/** A host's settings for the media driver and its channels: the {@code media.*} keys, which {@link Key} documents. */
 public final class MediaContext {
     private final HostConfig config;
     private @Nullable String aeronDirectoryName;
@@ -25,10 +25,10 @@ public final class MediaContext {
     }
 
     /**
-     * The directory that the embedded driver of a server has unless it is told another one.
+     * Returns the default Aeron directory of a server's embedded driver.
      *
-     * @param directory of the server, whether it is there or not.
-     * @return path, beside Aeron's default, different for each directory, and the same by whichever link it is reached.
+     * @param directory the server's data directory, which need not exist.
+     * @return a path next to Aeron's default, derived from the data directory with symbolic links resolved.
      */
     public static String defaultAeronDirectoryName(final Path directory) {
         return CommonContext.getAeronDirectoryName() + "-stowage-"
@@ -54,8 +54,9 @@ public final class MediaContext {
     }
 
     /**
-     * Known once the context is concluded. Unless it is told, an embedded driver has one derived from the server's directory, so that each
-     * server has its own, and a driver that runs already has Aeron's default.
+     * Returns the Aeron directory; available once the context is concluded. Unless one is configured, an embedded
+     * driver uses a name derived from the data directory, so that each server has its own, and an external driver uses
+     * Aeron's default.
      */
     public String aeronDirectoryName() {
         return Objects.requireNonNull(aeronDirectoryName, "the context is not concluded");
@@ -84,7 +85,10 @@ public final class MediaContext {
         return () -> kind.create(() -> isDeserted);
     }
 
-    /** Whether no client has a session, but for chunks in datagrams: the host's threads may rest longer then. */
+    /**
+     * Records whether no client has a session, not counting datagram sessions. The host's threads may then park for
+     * longer.
+     */
     public void deserted(final boolean value) {
         if (isDeserted != value) {
             isDeserted = value;
@@ -130,7 +134,10 @@ public final class MediaContext {
         }
     }
 
-    /** Whether the directory belongs to the server's directory, and so to whoever holds its lock. */
+    /**
+     * Returns whether the Aeron directory is derived from the data directory, and so belongs to the process that has
+     * locked the latter.
+     */
     public boolean isDirectoryDerived() {
         return useEmbeddedDriver() && config.text(Key.MEDIA_AERON_DIRECTORY).isEmpty();
     }

@@ -1,10 +1,10 @@
 package io.stowage.server;
 
 /**
- * Where a server stood when it stopped.
+ * A summary of a server's state when it stopped.
  *
- * @param position  of the log, bytes.
- * @param commands  entries in the log since it began.
- * @param stateHash over the whole state; a replay of the journal gives the same.
+ * @param position the log position, in bytes.
+ * @param commands the total number of log entries.
+ * @param stateHash the hash of the whole state, which a replay of the journal reproduces.
  */
 public record ServerSummary(long position, long commands, long stateHash) {}

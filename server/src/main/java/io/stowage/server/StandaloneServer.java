@@ -38,42 +38,44 @@ public final class StandaloneServer implements AutoCloseable {
     }
 
     /**
-     * Starts a server: takes the directory, replays the journal, and serves.
+     * Starts a server: locks the data directory, replays the journal, and accepts clients.
      *
-     * @param context settings; concluded here, used for one server only.
+     * @param context the settings, which are concluded here and cannot be reused.
      * @return the server, to be closed by the caller.
-     * @throws ServerException                            if something has to be put right first; the message says what.
-     * @throws io.stowage.server.journal.JournalException the same, for the journal and its directory.
+     * @throws ServerException if a problem must be fixed first; the message says which.
+     * @throws io.stowage.server.journal.JournalException if the journal or its directory cannot be used.
      */
     public static StandaloneServer launch(final Context context) {
         return Host.start(context.conclude(), host -> new StandaloneServer(context, host));
     }
 
-    /** The settings of this server. */
+    /** Returns the settings of this server. */
     public Context context() {
         return context;
     }
 
-    /** The cluster that this server is, fixed or generated at its first start. */
+    /** Returns the cluster ID, which was configured or generated at the first start. */
     public UUID clusterId() {
         return assembly.clusterId();
     }
 
-    /** Where clients of other processes reach it: host:port with the port that was bound; null where it serves IPC only. */
+    /** Returns the bound UDP endpoint as {@code host:port}, or null if the server accepts only IPC clients. */
     public @Nullable String endpoint() {
         return assembly.endpoint();
     }
 
     /**
-     * Where chunks of other processes may speak in datagrams, on the host of {@link #endpoint()}.
-     *
-     * @return the port that was bound; {@link Context#NO_DATAGRAMS} where there is none.
+     * Returns the port of the datagram listener for chunks, on the host of {@link #endpoint()}, or
+     * {@link Context#NO_DATAGRAMS} if there is none.
      */
     public int datagramPort() {
         return assembly.datagramPort();
     }
 
-    /** Where metrics, health and readiness are served: as in {@code http://localhost:5707}; null: nowhere. */
+    /**
+     * Returns the base URL for metrics, health and readiness, such as {@code http://localhost:5707}, or null if there
+     * is no admin listener.
+     */
     public @Nullable String adminUrl() {
         return host.adminUrl();
     }
@@ -83,53 +85,48 @@ public final class StandaloneServer implements AutoCloseable {
         return host.tls();
     }
 
-    /** TCP port of the door for TLS; -1: it has none. */
+    /** Returns the TCP port of the TLS listener, or -1 if there is none. */
     public int tlsPort() {
         final TlsDoor door = host.tls();
         return door == null ? -1 : door.port();
     }
 
-    /** How long the log is: position of the newest entry, bytes; a moment old. */
+    /** Returns the log position of the newest entry, in bytes. The value may lag slightly. */
     public long journalPosition() {
         return assembly.journalPosition();
     }
 
-    /** Where clients of this machine find the media driver. */
+    /** Returns the media driver's directory, through which local clients connect. */
     public String aeronDirectoryName() {
         return context.media().aeronDirectoryName();
     }
 
-    /**
-     * Whether the loop goes on. It ends by {@link #close()}, and by itself where serving on would be wrong.
-     *
-     * @return false once it has ended.
-     */
+    /** Returns whether the server is running. It stops on {@link #close()} or after a fatal error. */
     public boolean isRunning() {
         return assembly.isRunning();
     }
 
-    /** Why the loop ended by itself: what went wrong, or null. */
+    /** Returns the fatal error that stopped the server, or null. */
     public @Nullable Throwable failure() {
         return assembly.failure();
     }
 
     /**
-     * The duty cycle, to be invoked by one thread, with {@link Context#useAgentInvoker} only.
-     *
-     * @return the invoker; null where the server has its own thread.
+     * Returns the invoker of the duty cycle, which one thread must call repeatedly. Null unless
+     * {@link Context#useAgentInvoker} is set.
      */
     public @Nullable AgentInvoker invoker() {
         return assembly.invoker();
     }
 
-    /** Where it stood when it stopped: the summary; null before {@link #close()}. */
+    /** Returns a summary of the final state, or null before {@link #close()}. */
     public @Nullable ServerSummary summary() {
         return host.summary();
     }
 
     /**
-     * Tells the clients, ends the sessions, and gives everything back: journal, directory, media driver. With an invoker, to be
-     * called by the thread that invokes it.
+     * Notifies the clients, closes their sessions, and releases the journal, directory and media driver. If an invoker
+     * is used, call this from the invoking thread.
      */
     @Override
     public void close() {
@@ -138,10 +135,13 @@ public final class StandaloneServer implements AutoCloseable {
 
     /** Settings of a server; concluded by {@link #launch}. */
     public static final class Context extends HostContext<Context> {
-        /** Default of {@link #limits(Limits)}: as many extent managers as there may be, for one server has no others that would have to agree. */
+        /**
+         * The default of {@link #limits(Limits)}. It allows the maximum number of extent managers, since a standalone
+         * server's limits need not match those of other members.
+         */
         public static final Limits LIMITS_DEFAULT = Limits.defaults().withExtentManagers(Limits.MAX_EXTENT_MANAGERS);
 
-        /** Value of {@link #datagramPort(int)}: chunks do not speak in datagrams. */
+        /** The value for {@link #datagramPort(int)} that disables the datagram listener. */
         public static final int NO_DATAGRAMS = -1;
 
         private @Nullable UUID clusterId;
@@ -151,7 +151,7 @@ public final class StandaloneServer implements AutoCloseable {
         private EpochClock epochClock = SystemEpochClock.INSTANCE;
         private NanoClock nanoClock = SystemNanoClock.INSTANCE;
 
-        /** With the defaults, and no directory yet. */
+        /** Creates a context with default settings. The data directory must still be set. */
         public Context() {
             this(new HostConfig().limits(LIMITS_DEFAULT));
         }
@@ -166,9 +166,9 @@ public final class StandaloneServer implements AutoCloseable {
         }
 
         /**
-         * Where the server listens for UDP, as {@link MediaContext#endpoint(String)}.
+         * Sets the UDP endpoint to listen on; a shortcut for {@link MediaContext#endpoint(String)}.
          *
-         * @param value host:port; port 0 for any that is free; empty for IPC only.
+         * @param value {@code host:port}, with port 0 for any free port; empty for IPC only.
          */
         public Context endpoint(final String value) {
             media().endpoint(value);
@@ -176,9 +176,10 @@ public final class StandaloneServer implements AutoCloseable {
         }
 
         /**
-         * Port on which chunks may speak in plain datagrams, on the host of the endpoint: thousands of them cost a row each, and no streams.
+         * Sets the port on which chunks may connect by plain datagrams, on the endpoint's host. This scales to
+         * thousands of chunks, because such sessions need no Aeron streams.
          *
-         * @param value port; 0: any that is free; {@link #NO_DATAGRAMS}: none.
+         * @param value the port, 0 for any free port, or {@link #NO_DATAGRAMS}.
          */
         public Context datagramPort(final int value) {
             requireNotConcluded();
@@ -186,16 +187,15 @@ public final class StandaloneServer implements AutoCloseable {
             return this;
         }
 
-        /** {@return port for datagrams of chunks; default: none} */
+        /** {@return the configured port of the datagram listener, which is disabled by default} */
         public int datagramPort() {
             return datagramPort;
         }
 
         /**
-         * The cluster. A directory of another cluster is refused; without one here the directory decides, and a new directory gets
-         * a new cluster.
+         * Sets the expected cluster ID. The directory of another cluster is then refused.
          *
-         * @param value UUID, or null.
+         * @param value the ID, or null to use the directory's, or a random one for a new directory.
          */
         public Context clusterId(final @Nullable UUID value) {
             requireNotConcluded();
@@ -204,10 +204,10 @@ public final class StandaloneServer implements AutoCloseable {
         }
 
         /**
-         * The cluster exists, but its state is lost: this empty directory starts it afresh. No space is promised until each of
-         * these extent managers has reported or was removed.
+         * Restarts an existing cluster, whose state is lost, on an empty directory. No space is granted until each of
+         * the given extent managers has reported or been removed.
          *
-         * @param extentManagers ids; none: the cluster is new, or the directory has its state.
+         * @param extentManagers their IDs; none for a normal start.
          */
         public Context startAfresh(final int... extentManagers) {
             requireNotConcluded();
@@ -219,7 +219,7 @@ public final class StandaloneServer implements AutoCloseable {
             return startAfresh;
         }
 
-        /** {@return the cluster that is asked for, or null} */
+        /** {@return the expected cluster ID, or null} */
         public @Nullable UUID clusterId() {
             return clusterId;
         }
@@ -234,9 +234,8 @@ public final class StandaloneServer implements AutoCloseable {
         }
 
         /**
-         * Whether the caller runs the loop by {@link StandaloneServer#invoker()}, instead of a thread of the server.
-         *
-         * @param value true to invoke it yourself.
+         * Sets whether the caller runs the main loop through {@link StandaloneServer#invoker()}, instead of a server
+         * thread.
          */
         public Context useAgentInvoker(final boolean value) {
             requireNotConcluded();
@@ -249,42 +248,34 @@ public final class StandaloneServer implements AutoCloseable {
             return useAgentInvoker;
         }
 
-        /**
-         * Time of log entries.
-         *
-         * @param value clock, milliseconds since 1970.
-         */
+        /** Sets the clock that timestamps log entries. */
         public Context epochClock(final EpochClock value) {
             requireNotConcluded();
             epochClock = value;
             return this;
         }
 
-        /** {@return time of log entries} */
+        /** {@return the clock that timestamps log entries} */
         public EpochClock epochClock() {
             return epochClock;
         }
 
-        /**
-         * Time of sessions and ticks.
-         *
-         * @param value clock, nanoseconds.
-         */
+        /** Sets the clock for session timeouts and tick intervals. */
         public Context nanoClock(final NanoClock value) {
             requireNotConcluded();
             nanoClock = value;
             return this;
         }
 
-        /** {@return time of sessions and ticks} */
+        /** {@return the clock for session timeouts and tick intervals} */
         public NanoClock nanoClock() {
             return nanoClock;
         }
 
         /**
-         * Checks the settings; they may not be changed afterwards.
+         * Validates the settings and prevents further changes.
          *
-         * @throws ServerException if they do not fit together, naming them.
+         * @throws ServerException if they are invalid or inconsistent; the message names them.
          */
         public Context conclude() {
             concludeHost();
@@ -297,7 +288,7 @@ public final class StandaloneServer implements AutoCloseable {
                             + limits().extentManagers());
             journal().epochClock(epochClock);
             checkCommandLength(longestCommandOfBatch(), "a batch of the journal");
-            // Now, so that a wrong setting of the journal leaves the directory untouched.
+            // Validate now, so that an invalid journal setting leaves the directory untouched.
             journal().copy().conclude();
             return this;
         }

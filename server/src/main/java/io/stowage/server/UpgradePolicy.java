@@ -4,12 +4,12 @@ import io.stowage.engine.state.RulesLevel;
 
 /** What becomes of the level of the rules where the data is of an older version: see {@code RulesUpgrade}. */
 public enum UpgradePolicy {
-    /** It is raised to the newest one that the program knows; in a cluster, once all members know it. */
+    /** Raises it to the newest level that this release supports; in a cluster, once all members support it. */
     AUTO,
-    /** It stays, and with it the way back to the older program. */
+    /** Keeps the current level, so that a rollback to the older release remains possible. */
     HOLD;
 
-    /** The highest level that a host agrees to. */
+    /** Returns the highest feature level that a host with this policy accepts. */
     public int agreedLevel(final int inForce) {
         return this == HOLD ? inForce : RulesLevel.NEWEST;
     }

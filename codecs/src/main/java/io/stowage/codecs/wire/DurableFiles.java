@@ -10,18 +10,17 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 
-/** Small files that are still there after a loss of power. Any thread. */
+/** Writes small files so that they survive a power loss. Thread-safe. */
 public final class DurableFiles {
     private static final String UNFINISHED = ".next";
 
     private DurableFiles() {}
 
     /**
-     * Writes a text in UTF-8, and makes it and the name of the file durable. A file that is there is written over: whoever must never see
-     * half of it calls {@link #replace}.
+     * Writes text as UTF-8, and flushes the file and its directory. An existing file is overwritten in place; use
+     * {@link #replace} if readers must never see a partial file.
      *
-     * @param creation {@code CREATE}: whether it is there or not; {@code CREATE_NEW}: it must not be there.
-     * @throws IOException if that fails.
+     * @param creation {@code CREATE} if the file may exist, {@code CREATE_NEW} if it must not.
      */
     public static void write(final Path file, final CharSequence text, final StandardOpenOption creation)
             throws IOException {
@@ -37,10 +36,8 @@ public final class DurableFiles {
     }
 
     /**
-     * Puts a text in UTF-8 in place of what a file says, durably. It is written whole beside the file and renamed: nobody finds half of it,
-     * and where it fails the one before is still there.
-     *
-     * @throws IOException if that fails.
+     * Replaces a file's content atomically and durably, by writing the text as UTF-8 to a temporary file and renaming
+     * that. If the write fails, the old file remains.
      */
     public static void replace(final Path file, final CharSequence text) throws IOException {
         final Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
@@ -49,18 +46,14 @@ public final class DurableFiles {
         forceName(file);
     }
 
-    /** As {@link #replace}, unless the file says the same already. */
+    /** Calls {@link #replace} unless the file already has this content. */
     public static void keep(final Path file, final CharSequence text) throws IOException {
         if (!Files.exists(file) || !TextReader.read(file).contentEquals(text)) {
             replace(file, text);
         }
     }
 
-    /**
-     * Makes the names in a folder durable: a new or renamed file is not, before its folder was forced.
-     *
-     * @throws IOException if that fails.
-     */
+    /** Flushes a directory, which makes the creation or renaming of its files durable. */
     public static void forceFolder(final Path folder) throws IOException {
         try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
             names.force(true);

@@ -28,8 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The admin port: metrics for Prometheus, what a supervisor asks, and the pages that its settings bring. Serves from before the journal is replayed until the host has ended, on threads of its own.
- * Only reads, and asks nobody who he is: it listens on this machine unless told otherwise.
+ * The admin listener, which serves Prometheus metrics, liveness and readiness probes, and any additional pages over
+ * HTTP. It runs on its own threads, from before the journal replay until the host has stopped. It is read-only and
+ * unauthenticated, and listens on loopback by default.
  */
 public final class AdminServer implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(AdminServer.class);
@@ -49,10 +50,10 @@ public final class AdminServer implements AutoCloseable {
     }
 
     /**
-     * Opens the port. One that is taken is no reason not to serve the cluster.
+     * Opens the listener. A failure, such as a port in use, is only logged, so that the host still serves.
      *
-     * @param settings where to listen; null: nowhere.
-     * @return the server; null where there is none.
+     * @param settings the listener's settings, or null if it is disabled.
+     * @return the server, or null if it is disabled or could not be opened.
      */
     public static @Nullable AdminServer open(final @Nullable AdminSettings settings, final HostStatus status) {
         if (settings == null) {
@@ -89,7 +90,7 @@ public final class AdminServer implements AutoCloseable {
                 .apply(new HostView(status))
                 .forEach((path, page) ->
                         routes.put(path, page.unless(request -> names.allow(request) ? null : UNKNOWN_HOST)));
-        // Programs that ask for the root go on getting the list of paths, by whatever name they ask.
+        // Clients other than browsers get the list of paths at the root, under any host name.
         routes.merge(
                 "/",
                 Route.quick(request -> index),
@@ -98,7 +99,7 @@ public final class AdminServer implements AutoCloseable {
         return routes;
     }
 
-    /** Where it listens: as in {@code http://localhost:5707}. */
+    /** Returns the base URL, such as {@code http://localhost:5707}. */
     public String url() {
         final InetSocketAddress address = port.address();
         return "http://" + Figures.address(address.getHostString(), address.getPort());
@@ -128,7 +129,10 @@ public final class AdminServer implements AutoCloseable {
         return Route.slow(new Page(registry)::answer).with("Vary", "Accept");
     }
 
-    /** Set up by its first scrape: the metrics of the virtual machine alone would take an eighth of the start. */
+    /**
+     * A metrics page that is initialised on its first scrape, because registering the JVM metrics alone would take an
+     * eighth of the startup time.
+     */
     private static final class Page {
         private final Supplier<PrometheusRegistry> registry;
         private @Nullable PrometheusScrapeHandler handler;

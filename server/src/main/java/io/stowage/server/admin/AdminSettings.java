@@ -8,27 +8,28 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Where a host tells of itself over HTTP.
+ * The settings of a host's admin HTTP listener.
  *
- * @param host      name or address to listen on, without brackets.
- * @param port      0: any that is free.
- * @param version   of the program, for who asks.
- * @param hostNames by which further pages may be asked for, besides that host, {@code localhost} and addresses.
- * @param pages     makes further pages, by their paths; one at {@code /} is for browsers.
+ * @param host the name or address to listen on, without brackets.
+ * @param port the port, or 0 for any free port.
+ * @param version the program version to report.
+ * @param hostNames the host names under which additional pages are served, besides {@code host}, {@code localhost} and
+ *     IP addresses.
+ * @param pages creates additional pages, keyed by path; a page at {@code /} is served only to browsers.
  */
 public record AdminSettings(
         String host, int port, String version, List<String> hostNames, Function<HostView, Map<String, Route>> pages) {
-    /** Without further pages. */
+    /** Creates settings without additional pages. */
     public AdminSettings(final String host, final int port, final String version) {
         this(host, port, version, List.of(), view -> Map.of());
     }
 
-    /** The same with these names. */
+    /** Returns a copy with the given host names. */
     public AdminSettings withHostNames(final List<String> names) {
         return new AdminSettings(host, port, version, List.copyOf(names), pages);
     }
 
-    /** The same with these pages. */
+    /** Returns a copy with the given additional pages. */
     public AdminSettings withPages(final Function<HostView, Map<String, Route>> further) {
         return new AdminSettings(host, port, version, hostNames, further);
     }

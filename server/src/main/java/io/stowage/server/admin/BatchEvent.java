@@ -11,9 +11,9 @@ import jdk.jfr.Threshold;
 import jdk.jfr.Timespan;
 
 /**
- * A turn of the loop in Flight Recorder. By default only those that took a millisecond or longer are recorded; set the
- * threshold of {@code io.stowage.Batch} to 0 to have them all. One instance serves the whole loop, so that a recording leaves no
- * garbage there either.
+ * The Flight Recorder event for one batch of the main loop. By default, only batches that take at least a millisecond
+ * are recorded; set the threshold of {@code io.stowage.Batch} to 0 to record all. The loop reuses one instance, so that
+ * recording creates no garbage.
  */
 @Name("io.stowage.Batch")
 @Label("Batch")

@@ -55,8 +55,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads the state once, and makes metrics of it. Sums are made here: the engine's thread only hands out its rows, page by page, and pays nothing for them while
- * nobody looks.
+ * Builds the cluster-wide metrics of one scrape by querying the engine. Aggregation happens here, so that the engine
+ * thread only returns pages of rows, and does no work for metrics between scrapes.
  */
 final class ClusterPage {
     private static final double MS_PER_SECOND = 1_000;
@@ -66,12 +66,15 @@ final class ClusterPage {
     private final MetricPage page;
 
     ClusterPage(final BlockingQueries state, final MetricPage page) {
-        // The same queries as those of the findings, so that the pools are measured once.
+        // Use the same queries as the health findings, so that the pools are measured only once.
         this.state = state.ignoringLicence();
         this.page = page;
     }
 
-    /** What {@code stowage health} finds, but for members that are silent: the state does not know who runs. */
+    /**
+     * Adds the findings of {@code stowage health}, except those about unresponsive servers, which the state does not
+     * show.
+     */
     void addFindings() {
         final List<Finding> found =
                 Diagnosis.inFull(Observation.of(state, List.of())).findings();
@@ -110,7 +113,7 @@ final class ClusterPage {
         }
     }
 
-    /** What pools could take and rebuild. */
+    /** Adds each pool's free space, and how many failure domains that space could rebuild. */
     void addPools() {
         final boolean isRefused = state.licence().isExpiredAt(state.status().timeMs());
         final Iterator<UsableRoomRow> usable = state.usableRoom().iterator();
@@ -128,7 +131,7 @@ final class ClusterPage {
         }
     }
 
-    /** What the data survives, the stop lock, and the tiers. */
+    /** Adds the metrics of failure tolerance, the stop lock and the tiers. */
     void addSafety() {
         final DataSafety safety = DataSafety.of(state);
         for (final PoolSafety each : safety.pools()) {
@@ -184,7 +187,7 @@ final class ClusterPage {
         }
     }
 
-    /** Nothing below level 3 of the rules. */
+    /** Adds the metrics of balance and drains. There are none below feature level 3. */
     void addMoves() {
         final Moves moves = Moves.of(state, state.status(), state.config());
         final Map<Integer, String> names = new HashMap<>();
@@ -252,7 +255,7 @@ final class ClusterPage {
         }
     }
 
-    /** What there is of chunks, summed as the scope says. */
+    /** Adds the chunk metrics, aggregated by the given scope. */
     void addChunks(final Scope scope) {
         final Map<Integer, String> pools = new HashMap<>();
         state.pools().forEach(row -> pools.put(row.pool(), row.name()));
@@ -271,7 +274,7 @@ final class ClusterPage {
             sumsOfChunk.put((int) row.chunk(), sums);
             return null;
         });
-        // A chunk that was registered since is told the next time.
+        // A chunk registered since the query above appears in the next scrape.
         state.space().forEach(row -> {
             final Sums sums = sumsOfChunk.get(row.chunk());
             if (sums != null) {
@@ -296,15 +299,15 @@ final class ClusterPage {
         });
     }
 
-    /** Where a node stands. */
+    /** A node's name and failure domains. */
     private record Place(String name, String zone, String rack, String brick) {
         static final Place UNKNOWN = new Place("", "", "", "");
     }
 
-    /** A figure with the values of its own labels. */
+    /** A metric and the values of its own labels, which exclude those of the scope. */
     private record Key(ChunkMetric metric, List<String> labels) {}
 
-    /** Figures of some chunks together. */
+    /** The metric totals of a group of chunks. */
     private static final class Sums {
         private static final Map<Health, Key> HEALTHS = EnumSet.complementOf(EnumSet.of(Health.NULL_VAL)).stream()
                 .collect(Collectors.toMap(

@@ -18,7 +18,10 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the pages of metrics. The cluster's figures come from the host that leads, so that sums over all members count nothing twice. */
+/**
+ * Creates the Prometheus collectors for the metrics pages. Only the leader exports cluster-wide metrics, so that a sum
+ * over all members counts nothing twice.
+ */
 final class HostMetrics {
     private static final Logger LOGGER = LoggerFactory.getLogger(HostMetrics.class);
     private static final double NS_PER_SECOND = 1e9;
@@ -33,7 +36,7 @@ final class HostMetrics {
         reader = new StateReader(status.queries());
     }
 
-    /** The host itself, the cluster, and its chunks summed by rack and pool. */
+    /** Returns the collector for the metrics of the host, the cluster, and the chunks summed by rack and pool. */
     MultiCollector ofAll() {
         return () -> {
             final MetricPage page = new MetricPage();
@@ -61,7 +64,7 @@ final class HostMetrics {
         };
     }
 
-    /** Each chunk for itself. */
+    /** Returns the collector for the metrics of individual chunks. */
     MultiCollector ofChunks() {
         return () -> {
             final MetricPage page = new MetricPage();
@@ -87,7 +90,10 @@ final class HostMetrics {
                         status.batchTimes().buckets(), seconds, Labels.EMPTY, Exemplars.EMPTY, 0)));
     }
 
-    /** One reader at a time: a page of thousands of chunks takes megabytes. */
+    /**
+     * Adds the metrics from the engine's state, if this host is the leader. Synchronized to limit memory use: a page
+     * for thousands of chunks takes megabytes.
+     */
     private synchronized void addState(final MetricPage page, final Scope scope) {
         final UUID cluster = status.cluster();
         if (cluster == null || !status.isLeading()) {

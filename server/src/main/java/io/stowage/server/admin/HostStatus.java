@@ -8,7 +8,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a host tells its admin port, from the first moment of its start on. Written by the host, read by any thread. */
+/**
+ * The status that a host exposes to its admin listener, from the beginning of startup. The host writes it, and any
+ * thread may read it.
+ */
 public final class HostStatus {
     private final StateQueries queries = new StateQueries();
     private final LatencyHistogram batchTimes = new LatencyHistogram();
@@ -23,47 +26,46 @@ public final class HostStatus {
     private volatile @Nullable TlsDoor tls;
     private volatile @Nullable EventHistory events;
 
-    /** A host that begins to start. */
     public HostStatus() {}
 
     /**
-     * What the host waits for before it serves.
+     * Sets the source of the readiness status.
      *
-     * @param value gives a few words; empty ones: it serves.
+     * @param value supplies a short description of what the host is waiting for, or an empty string if it is ready.
      */
     public void waitsFor(final Supplier<String> value) {
         obstacle = value;
     }
 
     /**
-     * Why the host ended by itself.
+     * Sets the source of the fatal error that stopped the host.
      *
-     * @param value gives null as long as it has not.
+     * @param value supplies null while there is none.
      */
     public void endedBy(final Supplier<@Nullable Throwable> value) {
         failure = value;
     }
 
     /**
-     * Whether the host answers clients, and so tells the cluster's figures.
+     * Sets the test for whether the host answers clients, and therefore exports cluster-wide metrics.
      *
-     * @param value true for a server that stands alone, and for a leader.
+     * @param value supplies true for a standalone server or a leader.
      */
     public void leadsWhen(final BooleanSupplier value) {
         isLeading = value;
     }
 
-    /** Whether the engine's thread is blocked, in which case the host is not ready. */
+    /** Sets the test for whether the engine thread is blocked, in which case the host is not ready. */
     public void stallsWhen(final BooleanSupplier value) {
         isStalled = value;
     }
 
-    /** The counters, new ones whenever a member joins its cluster again. */
+    /** Sets the counters. A member gets new ones each time it rejoins its cluster. */
     public void counters(final ServerCounters value) {
         counters = value;
     }
 
-    /** How many datagrams of chunks the kernel has dropped; asked when the metrics are read. */
+    /** Sets the source of the number of chunk datagrams that the kernel has dropped. It is read on each scrape. */
     public void overflowCount(final LongSupplier value) {
         overflowCount = value;
     }
@@ -72,7 +74,7 @@ public final class HostStatus {
         return overflowCount.getAsLong();
     }
 
-    /** Whether changed certificates or secrets cannot be loaded; asked when the metrics are read. */
+    /** Sets the test for whether changed certificates or secrets failed to load. It runs on each scrape. */
     public void reloadFailsWhen(final BooleanSupplier value) {
         hasReloadFailed = value;
     }
@@ -81,37 +83,36 @@ public final class HostStatus {
         return hasReloadFailed.getAsBoolean();
     }
 
-    /** The door for TLS, once it is open. */
+    /** Sets the TLS listener, once it is open. */
     public void tls(final TlsDoor value) {
         tls = value;
     }
 
-    /** {@return the door for TLS; null: there is none} */
+    /** {@return the TLS listener, or null if there is none} */
     public @Nullable TlsDoor tls() {
         return tls;
     }
 
-    /** Has the engine's events kept. Before the engine starts. */
+    /** Enables the history of engine events. Call before the engine starts. */
     public void keepEvents() {
         events = new EventHistory(EventHistory.CAPACITY);
     }
 
-    /** {@return the recent events; null: none are kept} */
+    /** {@return the recent events, or null if the history is disabled} */
     public @Nullable EventHistory events() {
         return events;
     }
 
-    /** The cluster that is served. */
     public void cluster(final UUID value) {
         cluster = value;
     }
 
-    /** {@return where the engine's thread answers queries} */
+    /** {@return the mailbox through which other threads query the engine} */
     public StateQueries queries() {
         return queries;
     }
 
-    /** {@return where the engine's thread counts how long batches take} */
+    /** {@return the histogram in which the engine thread records batch durations} */
     public LatencyHistogram batchTimes() {
         return batchTimes;
     }

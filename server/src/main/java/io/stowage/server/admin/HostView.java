@@ -5,7 +5,10 @@ import io.stowage.client.blocking.BlockingQueries;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** What further pages of the admin port may know of their host. For any thread but the engine's and the port's. */
+/**
+ * A read-only view of a host, for the admin listener's additional pages. Reads block, so do not use it on the engine
+ * thread or the listener's I/O thread.
+ */
 public final class HostView {
     private final HostStatus status;
     private final StateReader reader;
@@ -15,25 +18,25 @@ public final class HostView {
         reader = new StateReader(status.queries());
     }
 
-    /** A view that shares nothing with this one, and so keeps none of its readers waiting. */
+    /** Returns an independent view, whose reads do not wait for this view's lock. */
     public HostView another() {
         return new HostView(status);
     }
 
-    /** What the host waits for before it serves; empty: it does. */
+    /** Returns what the host is waiting for, or an empty string if it is ready. */
     public String obstacle() {
         return status.obstacle();
     }
 
-    /** True for a server that stands alone, and for a leader. */
+    /** Returns whether the host is a standalone server or the leader. */
     public boolean isLeading() {
         return status.isLeading();
     }
 
     /**
-     * Reads this host's own state, which on a member that follows is the cluster's too. One reader at a time.
+     * Runs queries against this host's local state, also on a follower. Calls are serialised.
      *
-     * @throws StowageException where the engine is not there yet, or does not answer.
+     * @throws StowageException if the engine has not started or does not respond.
      */
     public synchronized <T> T read(final Function<BlockingQueries, T> reading) {
         final UUID cluster = status.cluster();

@@ -3,9 +3,9 @@ package io.stowage.server.admin;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Counts times by powers of two. One thread writes, and allocates nothing; any thread reads. */
+/** A histogram of durations with power-of-two buckets. One thread records, without allocating; any thread may read. */
 public final class LatencyHistogram {
-    /** The first bucket ends at about a microsecond, the last but one at 17 seconds. */
+    /** The first bucket ends at 2^10 ns, about a microsecond. The last bounded one ends at 17 seconds. */
     private static final int FIRST_EXPONENT = 10;
 
     private static final int BUCKETS = 26;
@@ -13,14 +13,9 @@ public final class LatencyHistogram {
 
     private final AtomicLongArray counts = new AtomicLongArray(BUCKETS);
 
-    /** Empty. */
     public LatencyHistogram() {}
 
-    /**
-     * Counts a time.
-     *
-     * @param durationNs not negative.
-     */
+    /** Records a non-negative duration. */
     public void record(final long durationNs) {
         final int exponent = Long.SIZE - Long.numberOfLeadingZeros(Math.max(0, durationNs - 1));
         final int bucket = Math.min(Math.max(exponent - FIRST_EXPONENT, 0), BUCKETS - 1);

@@ -5,8 +5,8 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the batches of the loop: how large they are, and how long it takes to take them in and write them, and to apply them, replies included. Two
- * looks at the clock a batch, whatever its size. Belongs to the server's thread; allocates nothing.
+ * Measures the main loop's batches: their size, the time to receive and journal them, and the time to apply them and
+ * reply. It reads the clock twice per batch. Confined to the server thread; does not allocate.
  */
 public final class LoopMeter {
     private final NanoClock clock;
@@ -26,25 +26,27 @@ public final class LoopMeter {
     private long applyTimeNs;
     private long longestApplyNs;
 
-    /** Nothing measured yet. */
     public LoopMeter(final NanoClock clock, final LatencyHistogram batchTimes) {
         this.clock = clock;
         this.batchTimes = batchTimes;
     }
 
-    /** How deep the queues before and behind the loop are in this turn. */
+    /** Records whether this duty cycle reached its request limit, and how many bytes of replies are queued. */
     public void queues(final boolean tookAllItMay, final long repliesWaiting) {
         isFull = tookAllItMay;
         waitingBytes = repliesWaiting;
         fullTurnCount += tookAllItMay ? 1 : 0;
     }
 
-    /** Whether anybody wants to know what costs time to find out. */
+    /** Returns whether Flight Recorder is recording batches, so that callers can otherwise skip costly measurements. */
     public boolean isRecorded() {
         return recordedEvent() != null;
     }
 
-    /** Null while nobody records. The event's class is loaded only then: that starts much of Flight Recorder. */
+    /**
+     * Returns the event, or null if it is not being recorded. The event class is loaded lazily, because loading it
+     * starts much of Flight Recorder.
+     */
     private @Nullable BatchEvent recordedEvent() {
         if (event == null && FlightRecorder.isInitialized()) {
             event = new BatchEvent();
@@ -53,9 +55,9 @@ public final class LoopMeter {
     }
 
     /**
-     * A batch is about to be written.
+     * Starts to measure a batch that is about to be journaled.
      *
-     * @param nowNs when it began to be taken in.
+     * @param nowNs when the batch started to fill.
      */
     public void begin(final long nowNs) {
         beganNs = nowNs;
@@ -65,15 +67,15 @@ public final class LoopMeter {
         }
     }
 
-    /** It is in the journal. */
+    /** Records that the batch has been written to the journal. */
     public void journaled() {
         journaledNs = clock.nanoTime();
     }
 
     /**
-     * It is applied, and its replies are handed over.
+     * Records that the batch has been applied and its replies sent or queued.
      *
-     * @param position of the log behind it, bytes.
+     * @param position the log position after the batch.
      */
     public void applied(final int commands, final int requests, final long position) {
         final long journalNs = journaledNs - beganNs;
@@ -96,12 +98,11 @@ public final class LoopMeter {
         }
     }
 
-    /** Queries that were answered. */
     public long queryCount() {
         return queryCount;
     }
 
-    /** Publishes the figures so far, but for the queries: a member counts them elsewhere. */
+    /** Publishes the measurements, except for the query count, which a member keeps elsewhere. */
     public void publish(final ServerCounters counters) {
         counters.set(ServerCounter.COMMANDS, commandCount);
         counters.set(ServerCounter.BATCHES, batchCount);

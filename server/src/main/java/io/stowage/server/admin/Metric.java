@@ -3,19 +3,20 @@ package io.stowage.server.admin;
 import java.util.List;
 
 /**
- * A figure that the admin port tells, as the manual lists it.
+ * The definition of a Prometheus metric, used by the admin listener and the manual.
  *
- * @param metricName with the unit at the end, as in {@code stowage_journal_seconds}; Prometheus adds {@code _total} to counters.
- * @param labels     that tell its values apart; none: there is one value.
+ * @param metricName the name, ending in the unit, such as {@code stowage_journal_seconds}; Prometheus adds
+ *     {@code _total} to counters.
+ * @param labels the label names; empty if the metric has a single value.
  */
 public record Metric(Type type, String metricName, String description, List<String> labels) {
-    /** How its value behaves. */
+    /** The Prometheus metric type. */
     public enum Type {
         /** Only grows, from 0 at the start. */
         COUNTER,
         /** Goes up and down. */
         GAUGE,
-        /** Counts by size. */
+        /** Counts observations in buckets. */
         HISTOGRAM
     }
 }

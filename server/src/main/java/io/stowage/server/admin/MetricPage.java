@@ -12,9 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Values of metrics, gathered in any order. Belongs to one thread. */
+/** Collects the metric samples of one scrape, in any order. Not thread-safe. */
 final class MetricPage {
-    /** A value of one metric. */
+    /** One sample of a metric. */
     private record Value(double value, Labels labels) {}
 
     private final Map<Metric, List<Value>> values = new LinkedHashMap<>();
@@ -23,7 +23,7 @@ final class MetricPage {
         values.computeIfAbsent(metric, first -> new ArrayList<>()).add(new Value(value, labels));
     }
 
-    /** With the values of the metric's labels, in their order. */
+    /** Adds a sample. The label values must be in the order of the metric's label names. */
     void add(final Metric metric, final double value, final String... labelValues) {
         add(metric, value, labels(metric.labels(), labelValues));
     }

@@ -3,7 +3,9 @@ package io.stowage.server.admin;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The metrics beside a host's counters and those of chunks, in the order of the manual. */
+/**
+ * Defines all metrics except the server's counters and the chunk metrics, in the order in which the manual lists them.
+ */
 public final class Metrics {
     private static final List<Metric> HOST = new ArrayList<>();
     private static final List<Metric> CLUSTER = new ArrayList<>();
@@ -49,7 +51,6 @@ public final class Metrics {
             "stowage_reload_failed",
             "1 while changed TLS files or secrets cannot be loaded, so that the previous ones are in use; otherwise 0");
 
-    /** Latency. */
     public static final Metric BATCH_TIME = host(
             Metric.Type.HISTOGRAM,
             "stowage_batch_seconds",
@@ -204,12 +205,15 @@ public final class Metrics {
 
     private Metrics() {}
 
-    /** What every host tells of itself, whether it leads or not. */
+    /** Returns the metrics that every host exports about itself. */
     public static List<Metric> ofHost() {
         return List.copyOf(HOST);
     }
 
-    /** What the host that leads tells of the cluster, its pools and its extent managers. */
+    /**
+     * Returns the metrics of the cluster, its pools and its extent managers, which only a leader or standalone server
+     * exports.
+     */
     public static List<Metric> ofCluster() {
         return List.copyOf(CLUSTER);
     }

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Lets Prometheus's library write a page in the format that a request asks for. It is always asked for gzip: plain text would be many
- * times as much to keep while the caller reads.
+ * Adapts an HTTP request to the Prometheus library, which renders the metrics in the requested format. The body is
+ * always gzipped, because plain text would take many times the memory while the client reads it.
  */
 final class Scrape implements PrometheusHttpExchange, PrometheusHttpRequest, PrometheusHttpResponse {
     private final Request request;
@@ -76,7 +76,7 @@ final class Scrape implements PrometheusHttpExchange, PrometheusHttpRequest, Pro
         return Collections.enumeration(value == null ? List.of() : List.of(value));
     }
 
-    /** The port leaves out the body for HEAD. */
+    /** Always returns GET. For HEAD, the HTTP listener omits the body itself. */
     @Override
     public String getMethod() {
         return "GET";
@@ -87,7 +87,7 @@ final class Scrape implements PrometheusHttpExchange, PrometheusHttpRequest, Pro
         headers.put(name, value);
     }
 
-    /** The library does not compress all its pages: not those of {@code ?debug=}. */
+    /** Returns the body stream, adding gzip if the library does not compress the page, as with {@code ?debug=}. */
     @Override
     public OutputStream sendHeadersAndGetBody(final int statusCode, final int contentLength) throws IOException {
         code = statusCode;

@@ -3,8 +3,8 @@ package io.stowage.server.admin;
 import java.util.List;
 
 /**
- * The server's own Aeron counters, visible in AeronStat beside the driver's, and at the admin port as metrics. Type ids are unique and never used twice; the
- * first thousand belong to Aeron.
+ * The server's own Aeron counters, shown by AeronStat and exported as metrics by the admin listener. Type IDs are never
+ * reused; the first thousand belong to Aeron.
  */
 public enum ServerCounter {
     /** Commands written into the log and applied. */
@@ -16,7 +16,7 @@ public enum ServerCounter {
     /** Replies and events handed to sessions. */
     REPLIES(1003, "replies", Metric.Type.COUNTER, "stowage_replies", "replies and events handed to sessions"),
 
-    /** Commands and queries answered without a place in the log: malformed, not allowed, no space. */
+    /** Requests refused before they reached the log: malformed, unauthorised, or the disk is full. */
     REFUSED(
             1004,
             "refused",
@@ -24,7 +24,7 @@ public enum ServerCounter {
             "stowage_requests_refused",
             "commands and queries refused before the log"),
 
-    /** Frames that nobody could be answered for. */
+    /** Frames dropped because no reply could be sent. */
     DROPPED(
             1005,
             "dropped",
@@ -32,7 +32,7 @@ public enum ServerCounter {
             "stowage_frames_dropped",
             "frames dropped because no reply could be sent"),
 
-    /** Sessions that are open now, those of chunks in datagrams too. */
+    /** Open sessions, including the datagram sessions of chunks. */
     SESSIONS_OPEN(
             1006,
             "sessions open",
@@ -48,7 +48,7 @@ public enum ServerCounter {
             "stowage_handshakes_refused",
             "refused handshakes, on all listeners"),
 
-    /** Of these, for a secret that is wrong or missing. */
+    /** Handshakes refused for a wrong or missing secret. */
     SECRETS_REFUSED(
             1024,
             "secrets refused",
@@ -56,7 +56,7 @@ public enum ServerCounter {
             "stowage_secrets_refused",
             "handshakes refused for a wrong or missing secret; `stowage health` lists the clients"),
 
-    /** Sessions that were closed because their client took its replies too slowly. */
+    /** Sessions closed because the client read its replies too slowly. */
     SESSIONS_CLOSED_SLOW(
             1008,
             "sessions closed slow",
@@ -83,7 +83,10 @@ public enum ServerCounter {
     /** Batches written into the journal. */
     BATCHES(1011, "batches", Metric.Type.COUNTER, "stowage_batches", "batches written into the journal"),
 
-    /** 1 while the disk is nearly full: a server refuses commands, a member is about to stop, else 0. */
+    /**
+     * 1 while the disk is nearly full, otherwise 0. A standalone server then refuses commands, and a member is about to
+     * stop.
+     */
     DISK_FULL(
             1012,
             "disk full",
@@ -94,7 +97,7 @@ public enum ServerCounter {
     /** Errors that the error log counted. */
     ERRORS(1013, "errors", Metric.Type.COUNTER, "stowage_errors", "errors; see the error log for details"),
 
-    /** Most requests that one turn of the loop took. */
+    /** The most requests handled in one duty cycle. */
     BATCH_LARGEST(
             1014,
             "batch largest",
@@ -102,7 +105,7 @@ public enum ServerCounter {
             "stowage_batch_largest_requests",
             "most requests handled in one duty cycle"),
 
-    /** Turns that took as much as a turn may take, so that more was probably waiting. */
+    /** Duty cycles that reached their request limit, so that more requests were probably waiting. */
     TURNS_FULL(
             1015,
             "turns full",
@@ -126,7 +129,7 @@ public enum ServerCounter {
             "stowage_journal_longest_seconds",
             "longest time to receive and write one batch"),
 
-    /** Time spent on applying batches and handing their replies over, nanoseconds. */
+    /** Time spent applying batches and sending their replies, in nanoseconds. */
     APPLY_TIME(
             1018,
             "apply time ns",
@@ -142,7 +145,7 @@ public enum ServerCounter {
             "stowage_apply_longest_seconds",
             "longest time to apply one batch"),
 
-    /** Bytes of replies that wait for slow clients now. */
+    /** Bytes of replies currently queued for slow clients. */
     REPLIES_WAITING(
             1020,
             "replies waiting",
@@ -166,7 +169,7 @@ public enum ServerCounter {
             "stowage_state_hashes_agreed",
             "positions at which a majority of the members had this member's state"),
 
-    /** Datagrams of chunks that were malformed, late, not sealed as they should, or too many. */
+    /** Datagrams from chunks that were malformed, late, unauthenticated or over the rate limit. */
     DATAGRAMS_DROPPED(
             1023,
             "datagrams dropped",
@@ -193,17 +196,17 @@ public enum ServerCounter {
         this.description = description;
     }
 
-    /** The type by which Aeron's tools tell counters apart: 1000 or more. */
+    /** Returns the Aeron counter type ID, which is at least 1000. */
     public int typeId() {
         return typeId;
     }
 
-    /** Its label in AeronStat: "stowage: " and its name. */
+    /** Returns the label that AeronStat shows. */
     public String label() {
         return "stowage: " + label;
     }
 
-    /** As the admin port tells it. */
+    /** Returns the metric under which the admin listener exports this counter. */
     public Metric metric() {
         return new Metric(type, metricName, description, List.of());
     }

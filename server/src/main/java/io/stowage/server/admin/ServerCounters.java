@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * The server's counters, allocated at its Aeron client. Written by the server's thread only; anybody may read them, at any time: what is read here is a copy, for Aeron's own
- * goes with its client, and whoever reads it then takes the whole process down.
+ * The server's Aeron counters. Only the server thread writes them, but any thread may read them at any time. Reads use
+ * a heap copy, because reading an Aeron counter after its client has closed would crash the process.
  */
 public final class ServerCounters {
     private static final ServerCounter[] ALL = ServerCounter.values();
@@ -22,23 +22,20 @@ public final class ServerCounters {
         }
     }
 
-    /** Counts one more. */
     public void increment(final ServerCounter counter) {
         set(counter, get(counter) + 1);
     }
 
-    /** Sets those of refused handshakes. */
+    /** Updates the counters of refused handshakes. */
     public void set(final Refusals refusals) {
         set(ServerCounter.SESSIONS_REFUSED, refusals.count());
         set(ServerCounter.SECRETS_REFUSED, refusals.secretCount());
     }
 
-    /** Reads a counter. */
     public long get(final ServerCounter counter) {
         return values.getAcquire(counter.ordinal());
     }
 
-    /** Sets a counter. */
     public void set(final ServerCounter counter, final long value) {
         values.setRelease(counter.ordinal(), value);
         counters[counter.ordinal()].setRelease(value);

@@ -13,11 +13,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets other threads read the engine's state: they hand in a query, one at a time, and the engine's own thread answers it between two turns. A listing is
- * asked for page by page, so that no turn becomes long.
+ * A mailbox through which other threads query the engine's state. It holds one query at a time, which the engine thread
+ * answers between duty cycles. Callers request lists page by page, to keep cycles short.
  */
 public final class StateQueries {
-    /** Longest query: their fields are few. */
+    /** Sufficient for all queries, which have few fields. */
     private static final int MAX_QUERY_LENGTH = 256;
 
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
@@ -45,14 +45,13 @@ public final class StateQueries {
     private int queryLength;
     private int replyLength;
 
-    /** Nobody has asked yet. */
     public StateQueries() {}
 
     /**
-     * Asks. For any thread but the engine's.
+     * Submits a query and waits for the reply. Do not call on the engine thread.
      *
-     * @param frame SBE header and message of a query.
-     * @return a copy of the reply; null where the engine's thread did not answer in time.
+     * @param frame the query's SBE header and message.
+     * @return a copy of the reply, or null if the engine thread did not answer in time.
      */
     public synchronized @Nullable DirectBuffer ask(final DirectBuffer frame, final int length, final long timeoutNs) {
         query.putBytes(0, frame, 0, length);
@@ -71,9 +70,9 @@ public final class StateQueries {
     }
 
     /**
-     * Answers, if somebody asks. Belongs to the engine's thread; costs one read where nobody does.
+     * Answers the pending query, if any. Call on the engine thread; without a query it costs one memory read.
      *
-     * @return 1 if there was a query, else 0.
+     * @return 1 if there was a query, otherwise 0.
      */
     public int answer(final Engine engine) {
         if (stage.getAcquire() != ASKED || !stage.compareAndSet(ASKED, IN_ANSWER)) {

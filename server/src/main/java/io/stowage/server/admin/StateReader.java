@@ -18,13 +18,16 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Reads the state of this host's engine as an operator reads a server's. Within one look the engine answers each query once, however many
- * figures and findings are made of it. Belongs to one thread at a time.
+ * Reads the local engine's state through the operator's query API. Within one read, replies are cached, so the engine
+ * answers each query once however many metrics and findings use it. Not thread-safe.
  */
 final class StateReader {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** To measure or plan the pools the engine looks at every chunk in one turn. The result is told again for so much longer than that took. */
+    /**
+     * Replies about pools are cached for this multiple of the time that they took, because the engine scans every chunk
+     * in one duty cycle to compute them.
+     */
     private static final int REST = 100;
 
     private static final Set<Integer> OF_POOLS =
@@ -38,7 +41,10 @@ final class StateReader {
         this.queries = queries;
     }
 
-    /** Begins a look. Its calls throw a {@link StowageException} where the engine is busy elsewhere, or has not begun its cluster. */
+    /**
+     * Begins a read, and returns its query interface. The queries throw {@link StowageException} if the engine is too
+     * busy to answer or its cluster has not started.
+     */
     BlockingQueries look(final UUID cluster) {
         if (System.nanoTime() - nextPoolsNs >= 0) {
             forgetPools();
@@ -52,7 +58,7 @@ final class StateReader {
         });
     }
 
-    /** The next look measures them anew. */
+    /** Discards the cached replies about pools, so that the next read computes them again. */
     void forgetPools() {
         poolReplies.clear();
     }
@@ -73,7 +79,7 @@ final class StateReader {
         return reply;
     }
 
-    /** Makes it a query of an operator of this cluster, and gives a copy of its bytes. */
+    /** Writes the cluster ID and the operator role into a query, and returns a copy of its bytes as a cache key. */
     private static ByteBuffer address(final MutableDirectBuffer frame, final int length, final UUID cluster) {
         new CommandHeaderEncoder()
                 .wrap(frame, MessageHeaderDecoder.ENCODED_LENGTH)

@@ -1,4 +1,7 @@
-/** What a host tells over HTTP, beside its engine's thread: metrics, health, readiness, version. Begin with {@link io.stowage.server.admin.AdminServer}. */
+/**
+ * The admin HTTP listener, which serves metrics, health, readiness and the version outside the engine thread. Start
+ * with {@link io.stowage.server.admin.AdminServer}.
+ */
 @NullMarked
 package io.stowage.server.admin;
 

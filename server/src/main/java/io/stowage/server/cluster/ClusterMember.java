@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Runs on threads of its own. All methods may be called from any thread.
  */
 public final class ClusterMember implements AutoCloseable {
-    /** Leader where none is known. */
+    /** The value of {@link #leaderMember()} while no leader is known. */
     public static final int NO_LEADER = MemberFigures.NO_LEADER;
 
     private final MemberAssembly assembly;
@@ -30,115 +30,121 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     /**
-     * Starts a member. It returns before the member has recovered and a leader is elected, which takes others.
+     * Starts a member. Returns without waiting for recovery or for an election, which needs other members.
      *
-     * @param context settings; concluded here, used for one member only.
+     * @param context the settings, which are concluded here and cannot be reused.
      * @return the member, to be closed by the caller.
-     * @throws ServerException                            if something has to be put right first; the message says what.
-     * @throws io.stowage.server.journal.JournalException if the directory is in use, or cannot be written.
+     * @throws ServerException if a problem must be fixed first; the message says which.
+     * @throws io.stowage.server.journal.JournalException if the directory is in use or not writable.
      */
     public static ClusterMember launch(final ClusterMemberContext context) {
         return new ClusterMember(MemberAssembly.start(context.conclude()));
     }
 
-    /** The settings of this member. */
+    /** Returns the settings of this member. */
     public ClusterMemberContext context() {
         return assembly.context();
     }
 
-    /** Which member this is. */
+    /** Returns this member's ID. */
     public int memberId() {
         return assembly.context().memberId();
     }
 
     /**
-     * Whether it takes part in the cluster. It ends by {@link #close()}, and by itself where going on would be wrong.
-     *
-     * @return false once it has ended.
+     * Returns whether the member is running. It stops on {@link #close()}, after a fatal error, or when it is moved to
+     * another machine.
      */
     public boolean isRunning() {
         return assembly.isRunning();
     }
 
-    /** Why it ended by itself: what went wrong, or null. */
+    /** Returns the fatal error that stopped the member, or null. */
     public @Nullable Throwable failure() {
         return assembly.failure();
     }
 
     /**
-     * Where it has moved: a member list has put it on another machine, and so it ended here, by itself.
-     *
-     * @return host of the list; null where it has not moved.
+     * Returns the member's new host if it stopped because a member list assigned it to another machine, or null
+     * otherwise.
      */
     public @Nullable String movedTo() {
         return assembly.movedTo();
     }
 
-    /** Whether it leads, and answers clients: true for the leader. */
+    /** Returns whether this member is the leader, which answers clients. */
     public boolean isLeader() {
         return assembly.isLeader();
     }
 
-    /** Who leads, as far as this member has heard: id of the leader of the newest term that it knows; {@link #NO_LEADER} before the first. */
+    /**
+     * Returns the ID of the leader in the newest term that this member knows, or {@link #NO_LEADER} before the first.
+     */
     public int leaderMember() {
         return assembly.leaderMember();
     }
 
-    /** How far its state has come: position of the last entry applied, bytes, as a standalone server counts it. */
+    /** Returns the position of the last applied entry, in journal bytes as on a standalone server. */
     public long position() {
         return assembly.figures().position();
     }
 
-    /** How many entries its state has seen. */
+    /** Returns the total number of entries applied to the state. */
     public long commands() {
         return assembly.figures().commands();
     }
 
     /**
-     * How far the log of Aeron Cluster is agreed on, which counts its own bytes.
-     *
-     * @return position of that log, bytes; 0 while this member is out of the cluster, to let another one lead.
+     * Returns the commit position of Aeron Cluster's log in bytes, which is not comparable to {@link #position()}. It
+     * is 0 while this member has left the cluster to transfer leadership.
      */
     public long commitPosition() {
         return assembly.commitPosition();
     }
 
-    /** Snapshots that this member's consensus module has finished since it joined the cluster last. */
+    /**
+     * Returns the number of snapshots that the consensus module has completed since this member last joined the
+     * cluster.
+     */
     public long snapshotCount() {
         return assembly.snapshotCount();
     }
 
     /**
-     * Asks for a snapshot of all members, by way of the log. It is done when {@link #snapshotCount()} has grown.
+     * Requests a snapshot on all members, through the replicated log. It is complete when {@link #snapshotCount()}
+     * increases.
      *
-     * @return false where this member does not lead, or is busy with something else: ask the leader, or again.
+     * @return false if this member is not the leader or is busy; call the leader, or retry.
      */
     public boolean takeSnapshot() {
         return assembly.takeSnapshot();
     }
 
-    /** Where metrics, health and readiness are served: as in {@code http://localhost:5710}; null: nowhere. */
+    /**
+     * Returns the base URL for metrics, health and readiness, such as {@code http://localhost:5710}, or null if there
+     * is no admin listener.
+     */
     public @Nullable String adminUrl() {
         return assembly.host().adminUrl();
     }
 
-    /** TCP port of the door for TLS; -1: it has none. */
+    /** Returns the TCP port of the TLS listener, or -1 if there is none. */
     public int tlsPort() {
         final TlsDoor door = assembly.host().tls();
         return door == null ? -1 : door.port();
     }
 
-    /** Where clients of this machine find the media driver. */
+    /** Returns the media driver's directory, through which local clients connect. */
     public String aeronDirectoryName() {
         return assembly.context().media().aeronDirectoryName();
     }
 
-    /** Where it stood when it stopped: the summary; null before {@link #close()}. */
+    /** Returns a summary of the final state, or null before {@link #close()}. */
     public @Nullable ServerSummary summary() {
         return assembly.host().summary();
     }
 
-    /** Leaves the cluster, whose other members go on without it, and gives everything back: journal, directory, media driver. */
+    /** Stops the member and releases its journal, directory and media driver. The other members continue without it. */
     @Override
     public void close() {
         assembly.close();

@@ -18,11 +18,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member is launched with; concluded by {@link ClusterMember#launch}.
+ * The launch settings of a cluster member; concluded by {@link ClusterMember#launch}.
  *
- * <p>{@link #limits}, {@link #maxCommandBytes} and {@code sessions().operatorMayActForOthers} decide what is refused, and
- * {@link #hashIntervalBytes} where states are compared: they have to be the same on all members, and a member that finds them
- * different stops.
+ * <p>{@link #limits}, {@link #maxCommandBytes} and {@code sessions().operatorMayActForOthers} determine which commands
+ * are refused, and {@link #hashIntervalBytes} at which positions states are compared. They must be the same on all
+ * members, and a member whose values differ from the majority's stops.
  */
 public final class ClusterMemberContext extends HostContext<ClusterMemberContext> {
     private final ElectionContext elections;
@@ -34,7 +34,7 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
     private int memberId;
     private long rulesHash;
 
-    /** With the defaults, and no directory, cluster or members yet. */
+    /** Creates a context with default settings. The directory, cluster ID and members must still be set. */
     public ClusterMemberContext() {
         this(new HostConfig());
     }
@@ -50,33 +50,33 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
         return this;
     }
 
-    /** {@return how long members wait for each other, to be changed there} */
+    /** {@return the mutable election timeouts} */
     public ElectionContext elections() {
         return elections;
     }
 
-    /** {@return how the log that members agree on is sent and kept, to be changed there} */
+    /** {@return the mutable settings of the replicated log} */
     public ReplicatedLogContext log() {
         return log;
     }
 
-    /** The cluster, the same for all members. A directory of another cluster is refused. */
+    /** Sets the cluster ID, which must be the same on all members. The directory of another cluster is refused. */
     public ClusterMemberContext clusterId(final UUID value) {
         requireNotConcluded();
         clusterId = value;
         return this;
     }
 
-    /** {@return the cluster} */
+    /** {@return the cluster ID} */
     public UUID clusterId() {
         return Objects.requireNonNull(clusterId, "clusterId is not set");
     }
 
     /**
-     * All members, as {@link MemberEndpoints#parse}.
+     * Sets the member list, in the format of {@link MemberEndpoints#parse}.
      *
-     * @param value like {@code 0=host0:5710,1=host1:5710,2=host2:5710}.
-     * @throws ServerException if it cannot be read.
+     * @param value for example {@code 0=host0:5710,1=host1:5710,2=host2:5710}.
+     * @throws ServerException if it is invalid.
      */
     public ClusterMemberContext members(final String value) {
         requireNotConcluded();
@@ -89,22 +89,22 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
         return Objects.requireNonNull(members, "members are not set");
     }
 
-    /** Which of the members this is. */
+    /** Sets this member's ID in the member list. */
     public ClusterMemberContext memberId(final int value) {
         requireNotConcluded();
         memberId = value;
         return this;
     }
 
-    /** {@return which of the members this is} */
+    /** {@return this member's ID} */
     public int memberId() {
         return memberId;
     }
 
     /**
-     * The state that a cluster begins with, where this member alone makes its first snapshot.
+     * Sets the initial state of a new cluster, for a member that runs alone to create the cluster's first snapshot.
      *
-     * @param value data directory of a server that stands alone, and is stopped; it is only read. Null: an empty state.
+     * @param value the data directory of a stopped standalone server, which is only read; null for an empty state.
      */
     public ClusterMemberContext firstState(final @Nullable Path value) {
         requireNotConcluded();
@@ -117,14 +117,17 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
         return firstState;
     }
 
-    /** Says that chunks may have joined since the first state was written, so that new ones get ids from far above. */
+    /**
+     * Declares that the initial state is a copy that may lack recently registered chunks, so that new chunks get much
+     * higher IDs.
+     */
     public ClusterMemberContext firstStateIsCopy(final boolean value) {
         requireNotConcluded();
         isFirstStateCopy = value;
         return this;
     }
 
-    /** {@return whether chunks may have joined since the first state was written} */
+    /** {@return whether the initial state is a copy that may lack recently registered chunks} */
     public boolean isFirstStateCopy() {
         return isFirstStateCopy;
     }
@@ -148,10 +151,11 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
     }
 
     /**
-     * What an acknowledged command survives. PROCESS: the death of processes, and of a minority of machines; a power loss of a
-     * majority loses acknowledged commands. BATCH: that too, for every append of the log is forced on a majority before it counts.
+     * Sets the durability of acknowledged commands. With PROCESS, they survive process crashes and the loss of a
+     * minority of machines, but not a power loss of a majority. With BATCH they survive that too, because a majority
+     * flushes each append before it is committed.
      *
-     * @param value level, best the same on all members.
+     * @param value the level, which should be the same on all members.
      */
     public ClusterMemberContext syncLevel(final SyncLevel value) {
         config().set(Key.JOURNAL_SYNC, value);
@@ -171,27 +175,29 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
         return config().isTrue(Key.CLUSTER_JOURNAL);
     }
 
-    /** Whether the others accept this member as one of them, and not only as an address. */
+    /**
+     * Returns whether this member can authenticate to the others: it has a MEMBER secret, or no secrets are configured.
+     */
     public boolean canProveItself() {
         final Secrets secrets = sessions().secrets();
         return secrets.isEmpty()
                 || !secrets.accepted(Role.MEMBER, Secrets.senderOf(memberId)).isEmpty();
     }
 
-    /** Over the settings that decide what is refused. */
+    /** Returns the hash of the settings that must be the same on all members. */
     public long rulesHash() {
         return rulesHash;
     }
 
-    /** {@return whether chunks may speak to the member in datagrams} */
+    /** {@return whether chunks may connect to the member by datagrams} */
     public boolean takesDatagrams() {
         return !config().text(Key.SERVER_DATAGRAM_PORT).strip().equalsIgnoreCase("none");
     }
 
     /**
-     * Checks the settings; they may not be changed afterwards.
+     * Validates the settings and prevents further changes.
      *
-     * @throws ServerException if they do not fit together, naming them.
+     * @throws ServerException if they are invalid or inconsistent; the message names them.
      */
     public ClusterMemberContext conclude() {
         media().endpoint("").useEmbeddedDriver(true);

@@ -6,14 +6,17 @@ import io.stowage.server.config.Key;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long members wait for each other. The names are Raft's: Aeron Cluster calls the election timeout "leader heartbeat timeout", and
- * "election timeout" what is the candidate timeout here. {@link Key} explains each. A time that is not set is derived from those
- * that are.
+ * A member's election timeouts, which {@link Key} documents. Unset values are derived from those that are set. The
+ * names follow Raft: the election timeout is Aeron Cluster's "leader heartbeat timeout", and the candidate timeout is
+ * its "election timeout".
  */
 public final class ElectionContext {
     private static final int HEARTBEATS_PER_TIMEOUT = 10;
 
-    /** The default of releases up to 0.3. Their configurations are valid with it, so no derived timeout is longer. */
+    /**
+     * The upper limit of a derived election timeout. It was the default up to release 0.3, so configurations of those
+     * releases stay valid.
+     */
     private static final long LONGEST_DERIVED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long LONGEST_BALLOT_NS = TimeUnit.SECONDS.toNanos(1);
@@ -61,12 +64,15 @@ public final class ElectionContext {
                 : Math.clamp(electionTimeoutNs() / HEARTBEATS_PER_TIMEOUT, timeoutNs, LONGEST_BALLOT_NS);
     }
 
-    /** The limit up to which failed ballots extend the candidate timeout. */
+    /** Returns the limit up to which failed ballots extend the candidate timeout. */
     public long longestCandidateTimeoutNs() {
         return Math.max(candidateTimeoutNs(), LONGEST_BALLOT_NS);
     }
 
-    /** How long to wait for a member's answer outside an election. Waiting costs no availability there, so it is never short. */
+    /**
+     * Returns how long to wait for a member's reply outside an election. It is at least two seconds, since waiting
+     * there costs no availability.
+     */
     public long queryTimeoutNs() {
         return Math.max(electionTimeoutNs(), SHORTEST_QUERY_TIMEOUT_NS);
     }

@@ -18,10 +18,10 @@ public record MemberEndpoints(List<Member> members) {
     /** UDP ports of a member: ingress, consensus, log, catch-up and archive, in this order. */
     public static final int PORTS = 5;
 
-    /** In place of a port: chunks cannot speak to this member in datagrams. */
+    /** The port value of a member that has no datagram listener. */
     public static final int NO_DATAGRAMS = -1;
 
-    /** First port of a member unless configured otherwise. */
+    /** The default base port of a member. */
     public static final int DEFAULT_PORT = 5_710;
 
     private static final int CONSENSUS = 1;
@@ -32,29 +32,29 @@ public record MemberEndpoints(List<Member> members) {
     private static final String EXAMPLE = "write them like 0=host0:5710,1=host1:5710,2=host2:5710";
 
     /**
-     * One member.
+     * The address of one member.
      *
-     * @param id   of it, 0 or more.
-     * @param host name or address; a name is resolved again when the member moves.
-     * @param port first of its ports: that of the ingress.
+     * @param id the member ID, at least 0.
+     * @param host a name or IP address; a name is resolved again when the member moves.
+     * @param port the base port, which is also the ingress port.
      */
     public record Member(int id, String host, int port) {
-        /** Where clients reach it: host:port. */
+        /** Returns the {@code host:port} to which clients connect. */
         public String ingress() {
             return endpoint(0);
         }
 
-        /** Where the other members, and backups, reach its consensus module: host:port. */
+        /** Returns the {@code host:port} of the consensus module, used by other members and backups. */
         public String consensus() {
             return endpoint(CONSENSUS);
         }
 
-        /** The port of {@link #consensus}. */
+        /** Returns the port of {@link #consensus}. */
         public int consensusPort() {
             return port + CONSENSUS;
         }
 
-        /** Where the other members, and backups, reach its archive: host:port. */
+        /** Returns the {@code host:port} of the archive, used by other members and backups. */
         public String archive() {
             return endpoint(ARCHIVE);
         }
@@ -63,7 +63,7 @@ public record MemberEndpoints(List<Member> members) {
             return host + ':' + (port + offset);
         }
 
-        /** In the order that Aeron Cluster wants. */
+        /** Formats the ID and endpoints as an entry of Aeron Cluster's member list. */
         private String forAeron() {
             return id + "," + ingress() + ',' + consensus() + ',' + endpoint(LOG) + ',' + endpoint(CATCH_UP) + ','
                     + archive();
@@ -74,15 +74,15 @@ public record MemberEndpoints(List<Member> members) {
         }
     }
 
-    /** Keeps what is given. */
+    /** Copies the list. */
     public MemberEndpoints {
         members = List.copyOf(members);
     }
 
     /**
-     * Reads the members.
+     * Parses a member list.
      *
-     * @throws ServerException if it cannot be read, or two members share an id or a port, naming them.
+     * @throws ServerException if it is malformed, or two members share an ID or a port.
      */
     public static MemberEndpoints parse(final String text) {
         final List<Member> members = new ArrayList<>();
@@ -134,16 +134,16 @@ public record MemberEndpoints(List<Member> members) {
                 return value;
             }
         } catch (final NumberFormatException notANumber) {
-            // Told below, like a number that is out of range.
+            // Reported below, like a number that is out of range.
         }
         throw new ServerException("'" + digits + "' in the members '" + text + "' is not a valid " + what + " from "
                 + least + " to " + most + "; " + EXAMPLE);
     }
 
     /**
-     * One of them.
+     * Returns the member with the given ID.
      *
-     * @throws ServerException if there is none of that id.
+     * @throws ServerException if there is none.
      */
     public Member member(final int id) {
         for (final Member member : members) {
@@ -154,7 +154,7 @@ public record MemberEndpoints(List<Member> members) {
         throw new ServerException("there is no member " + id + " among " + this + "; correct the id, or the members");
     }
 
-    /** Where a member stands among them: from 0, in the order of their ids; -1 if there is none of that id. */
+    /** Returns a member's zero-based index in the list, or -1 if the ID is unknown. */
     public int indexOf(final int id) {
         for (int i = 0; i < members.size(); i++) {
             if (members.get(i).id == id) {
@@ -164,20 +164,19 @@ public record MemberEndpoints(List<Member> members) {
         return -1;
     }
 
-    /** Their numbers. */
+    /** Returns the member IDs. */
     public List<Integer> ids() {
         return members.stream().map(Member::id).toList();
     }
 
-    /** How many there are. */
+    /** Returns the number of members. */
     public int size() {
         return members.size();
     }
 
     /**
-     * Where a member takes datagrams of chunks: on the port behind its own, unless that belongs to another member on the same host.
-     *
-     * @return port; {@link #NO_DATAGRAMS}.
+     * Returns the port of a member's datagram listener, which follows its other ports. Returns {@link #NO_DATAGRAMS} if
+     * that port is out of range or belongs to another member on the same host.
      */
     public int datagramPort(final int id) {
         final Member own = member(id);
@@ -189,9 +188,8 @@ public record MemberEndpoints(List<Member> members) {
     }
 
     /**
-     * The channel on which chunks speak to the members in datagrams.
-     *
-     * @return as in {@code datagram:host0:5715,host1:5715}; empty where one of them does not take any.
+     * Returns the channel for chunks that connect by datagrams, such as {@code datagram:host0:5715,host1:5715}. It is
+     * empty if any member has no datagram port.
      */
     public String datagramChannel() {
         return members.stream().anyMatch(member -> datagramPort(member.id) == NO_DATAGRAMS)
@@ -201,29 +199,31 @@ public record MemberEndpoints(List<Member> members) {
                         .collect(Collectors.joining(",", "datagram:", ""));
     }
 
-    /** The others, as one of them sees them. */
+    /** Returns the list without the given member. */
     public MemberEndpoints without(final int id) {
         return new MemberEndpoints(
                 members.stream().filter(member -> member.id != id).toList());
     }
 
     /**
-     * All endpoints of all members, as Aeron's consensus module wants them.
-     *
-     * @return id,ingress,consensus,log,catch-up,archive of each, with bars between them.
+     * Returns the member list for Aeron's consensus module: {@code id,ingress,consensus,log,catch-up,archive} for each
+     * member, separated by {@code |}.
      */
     public String clusterMembers() {
         return members.stream().map(Member::forAeron).collect(Collectors.joining("|"));
     }
 
-    /** Where clients reach the members, as Aeron's cluster client wants it: id=host:port of each, with commas between them. */
+    /**
+     * Returns the ingress endpoints for Aeron's cluster client: {@code id=host:port} for each member, separated by
+     * commas.
+     */
     public String ingressEndpoints() {
         return members.stream()
                 .map(member -> member.id + "=" + member.ingress())
                 .collect(Collectors.joining(","));
     }
 
-    /** Whether nothing between the members leaves this machine: true if all hosts are loopback addresses, or localhost. */
+    /** Returns whether every member's host is a loopback address or {@code localhost}. */
     public boolean areLoopback() {
         return members.stream().allMatch(member -> ResponseChannel.isLoopback(member.host));
     }

@@ -6,7 +6,10 @@ import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import org.agrona.BitUtil;
 
-/** How the log that members agree on is sent and kept: the keys {@code cluster.log-*}, which {@link Key} explains. */
+/**
+ * The settings for transmitting and retaining the replicated log: the {@code cluster.log-*} keys, which {@link Key}
+ * documents.
+ */
 public final class ReplicatedLogContext {
     private static final int HEADERS_BYTES = 1 << 10;
     private static final int TERM_SHARE_OF_MESSAGE = 8;
@@ -39,7 +42,10 @@ public final class ReplicatedLogContext {
         return config.number(Key.CLUSTER_LOG_KEEP_BYTES);
     }
 
-    /** Longest message that fits into the log, bytes: Aeron takes none beyond 16 MiB, however long the terms are. */
+    /**
+     * Returns the length of the longest message that fits into the log. Aeron's limit is 16 MiB, however long the terms
+     * are.
+     */
     int maxMessageBytes() {
         return Math.min(termLength() / TERM_SHARE_OF_MESSAGE, FrameDescriptor.MAX_MESSAGE_LENGTH) - HEADERS_BYTES;
     }

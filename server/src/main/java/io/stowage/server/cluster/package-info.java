@@ -1,14 +1,15 @@
 /**
- * One member of a cluster: the engine as a service of Aeron Cluster, whose replicated log is the truth.
+ * A cluster member: the engine as a service of Aeron Cluster, whose replicated log is authoritative.
  *
- * <p>{@link io.stowage.server.cluster.ClusterMember} is what programs launch. Requests arrive when the log has them, so that
- * every member screens, journals and applies the same; the leader alone answers. Nothing here may depend on a clock, on the
- * outcome of a send, or on which member it is, save what is sent.
+ * <p>Applications launch a {@link io.stowage.server.cluster.ClusterMember}. Requests are delivered from the log, so
+ * every member validates, journals and applies the same ones, and only the leader replies. The state must not depend on
+ * a local clock, the outcome of a send, or which member applies it.
  *
- * <p>This package has what programs set and call. The rooms below it are the member's own: {@code start} (how it starts),
- * {@code service} (what it does with the log), {@code session} (who speaks, and where a reply is sent), {@code datagram} (chunks without
- * a stream), {@code leadership} (how another member comes to lead), {@code agreement} (whether all have the same state), {@code members}
- * (where they run), {@code log} (what the disk keeps). {@code start} knows all rooms, {@code service} those whose work comes out of the log.
+ * <p>This package is the public API. Its subpackages are internal: {@code start} (startup), {@code join} (when a member
+ * may vote), {@code service} (applying the log), {@code session} (client sessions and replies), {@code datagram}
+ * (datagram sessions of chunks), {@code leadership} (leadership transfer), {@code status} (member health),
+ * {@code agreement} (state comparison), {@code members} (addresses) and {@code log} (recovery and retention).
+ * {@code start} uses all of them, and {@code service} those that handle log entries.
  */
 @NullMarked
 package io.stowage.server.cluster;

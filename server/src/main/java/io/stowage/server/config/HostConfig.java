@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The value of each {@link Key} for one host: its default unless another was set. Changed by one thread until it is concluded, and read by
- * any afterwards. Reading a single value allocates nothing.
+ * The value of each {@link Key} for one host, with defaults for unset keys. One thread may change it until it is
+ * concluded, and any thread may read it afterwards. Reading a single value does not allocate.
  */
 public final class HostConfig {
     private final Map<Key, Object> values = new EnumMap<>(Key.class);
     private boolean isConcluded;
 
-    /** The same values, open to changes again. */
+    /** Returns a modifiable copy, even if this configuration is concluded. */
     public HostConfig copy() {
         final HostConfig copy = new HostConfig();
         copy.values.putAll(values);
@@ -40,17 +40,17 @@ public final class HostConfig {
         return put(key, value);
     }
 
-    /** Whether the key has a value of its own, even if that equals its default. */
+    /** Returns whether the key was set explicitly, even if to its default. */
     public boolean isSet(final Key key) {
         return values.containsKey(key);
     }
 
-    /** A count, a size in bytes, or a time in nanoseconds. */
+    /** Returns a count, a size in bytes, or a duration in nanoseconds. */
     public long number(final Key key) {
         return (Long) value(key);
     }
 
-    /** A count, or a size that is declared small. */
+    /** Returns a count or size that is declared to fit into an {@code int}. */
     public int smallNumber(final Key key) {
         return Math.toIntExact(number(key));
     }
@@ -72,9 +72,9 @@ public final class HostConfig {
     }
 
     /**
-     * The keys {@code limits.*} together.
+     * Returns the engine limits from the {@code limits.*} keys.
      *
-     * @throws IllegalArgumentException if no engine can be made of them.
+     * @throws IllegalArgumentException if they are invalid.
      */
     public Limits limits() {
         return new Limits(
@@ -100,7 +100,7 @@ public final class HostConfig {
     }
 
     /**
-     * Ends the time of changes.
+     * Validates the values and prevents further changes.
      *
      * @throws ServerException if a number is outside the range of its key.
      */
@@ -114,7 +114,7 @@ public final class HostConfig {
         });
     }
 
-    /** A setting may be changed before the launch only. */
+    /** Throws {@link IllegalStateException} if a launch has already concluded this configuration. */
     public void requireNotConcluded() {
         if (isConcluded) {
             throw new IllegalStateException("the context was already used: create one for each launch");

@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Every setting of the configuration file: its path, its kind and default, its range where it has one, and what it means. {@code stowage.conf},
- * the environment variables and {@code stowage config describe} are made of this.
+ * The settings of the configuration file, each with its path, type, default, optional range and description.
+ * {@code stowage.conf}, the environment variables and {@code stowage config describe} are generated from this enum.
  *
- * <p>To add a setting, declare it in its section, and read it from {@link HostConfig} where it is used. What must hold between several
- * settings is checked by the {@code conclude()} of the context that uses them.
+ * <p>To add a setting, declare it in its section, and read it from {@link HostConfig} where it is used. Constraints
+ * between settings are checked in {@code conclude()} of the context that uses them.
  */
 @SuppressWarnings("ImmutableEnumChecker") // Defaults are numbers, texts and constants, and a range has no state.
 public enum Key {
@@ -354,7 +354,7 @@ public enum Key {
         this.meaning = meaning;
     }
 
-    /** What a value is. */
+    /** The type of a setting's value. */
     public enum Kind {
         /** Any text. */
         TEXT,
@@ -362,15 +362,15 @@ public enum Key {
         COUNT,
         /** Bytes, as in {@code 4 MiB}. */
         SIZE,
-        /** A time, as in {@code 10s}. */
+        /** A duration, as in {@code 10s}. */
         DURATION,
-        /** true or false. */
+        /** A boolean. */
         TRUTH,
-        /** Texts. */
+        /** A list of strings. */
         LIST
     }
 
-    /** A holder, for constants of an enum cannot be used in its own constructor calls. */
+    /** Holds text shared by the limit keys, because enum constants cannot use the enum's own static fields. */
     private static final class Limit {
         static final String NOTE =
                 " Memory is allocated at startup; a journal is replayed with the limits it was written with.";
@@ -378,40 +378,43 @@ public enum Key {
         private Limit() {}
     }
 
-    /** A value, and how it is written in the file. Small: the setting's numbers must fit 32 bits. */
+    /**
+     * A setting's type, default value, and that value's text in the file. {@code isSmall} means that values must fit
+     * into an {@code int}.
+     */
     private record Default(Kind kind, boolean isSmall, Object value, String text) {}
 
-    /** Where it stands in the file: as in {@code server.endpoint}. */
+    /** Returns the key's path in the configuration file, such as {@code server.endpoint}. */
     public String path() {
         return path;
     }
 
-    /** The first part of its path: as in {@code server}. */
+    /** Returns the first part of the path, such as {@code server}. */
     public String section() {
         return path.substring(0, path.indexOf('.'));
     }
 
-    /** What its value is. */
+    /** Returns the type of the value. */
     public Kind kind() {
         return preset.kind;
     }
 
-    /** Whether its numbers must fit 32 bits. */
+    /** Returns whether the value must fit into an {@code int}. */
     public boolean isSmall() {
         return preset.isSmall;
     }
 
-    /** The constants of which its text names one; none where any text will do. */
+    /** Returns the allowed values if the setting is an enum, or an empty array otherwise. */
     public Enum<?>[] choices() {
         return preset.value instanceof Enum<?> one ? one.getDeclaringClass().getEnumConstants() : new Enum<?>[0];
     }
 
-    /** Its value where nobody says another: as it stands in the file, without quotes. */
+    /** Returns the default value as written in the configuration file, without quotes. */
     public String defaultText() {
         return preset.text;
     }
 
-    /** The default of a count, of a size in bytes, or of a time in nanoseconds. */
+    /** Returns the default of a count, a size in bytes, or a duration in nanoseconds. */
     public long defaultNumber() {
         return (Long) preset.value;
     }
@@ -424,36 +427,32 @@ public enum Key {
         return range;
     }
 
-    /** What it means. */
+    /** Returns the description shown to users. */
     public String meaning() {
         return meaning;
     }
 
-    /** The environment variable that sets it: as in {@code STOWAGE_SERVER_ENDPOINT}. */
+    /** Returns the environment variable that sets this key, such as {@code STOWAGE_SERVER_ENDPOINT}. */
     public String variable() {
         return "STOWAGE_" + path.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
     }
 
-    /** All paths. */
+    /** Returns the paths of all keys. */
     public static List<String> paths() {
         return Stream.of(values()).map(Key::path).toList();
     }
 
-    /**
-     * Finds a key.
-     *
-     * @param path as in {@code server.endpoint}.
-     */
+    /** Returns the key with a path such as {@code server.endpoint}, if there is one. */
     public static Optional<Key> ofPath(final String path) {
         return Stream.of(values()).filter(key -> key.path.equals(path)).findFirst();
     }
 
-    /** The keys of a section, in the order of the file. */
+    /** Returns the keys of a section, in file order. */
     public static List<Key> ofSection(final String section) {
         return Stream.of(values()).filter(key -> key.section().equals(section)).toList();
     }
 
-    /** The keys of servers and members; the others are those of commands and agents. */
+    /** Returns the keys that servers and members use, omitting those of the command line and the agent. */
     public static List<Key> ofHosts() {
         return Stream.of(values())
                 .filter(key -> !List.of("client", "agent").contains(key.section()))

@@ -5,15 +5,15 @@ import io.stowage.server.ServerException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 
-/** The numbers that a setting takes, whatever the other settings are. */
+/** The valid values of a numeric setting, regardless of other settings. */
 @FunctionalInterface
 interface Range {
     Range ANY = value -> {};
 
-    /** Throws a {@link ServerException} for a value outside. */
+    /** Throws a {@link ServerException} if the value is out of range. */
     void check(long value);
 
-    /** The complaint is followed by the value. */
+    /** Returns a range defined by a predicate. Its error message is the given text followed by the value. */
     static Range of(final LongPredicate isInside, final String complaint) {
         return value -> {
             if (!isInside.test(value)) {
@@ -34,7 +34,7 @@ interface Range {
                 name + " must be a power of two from 64 KiB to 1 GiB");
     }
 
-    /** For a time that is used in whole milliseconds. */
+    /** Returns a range that converts nanoseconds to whole milliseconds before applying this one. */
     default Range inMillis() {
         return ns -> check(TimeUnit.NANOSECONDS.toMillis(ns));
     }

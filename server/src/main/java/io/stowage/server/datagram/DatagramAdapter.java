@@ -13,7 +13,10 @@ import io.stowage.server.session.Speaker;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
 
-/** What chunks sent in datagrams, on its way into the log: screened like the frames of a session. Belongs to the server's thread. */
+/**
+ * Validates the requests that chunks sent by datagrams, like those of any session, and passes them on to the log.
+ * Confined to the server thread.
+ */
 public final class DatagramAdapter implements ControlledMessageHandler, Speaker {
     private final DatagramLink link;
     private final RequestScreen screen;
@@ -26,9 +29,9 @@ public final class DatagramAdapter implements ControlledMessageHandler, Speaker 
     private long droppedCount;
 
     /**
-     * An adapter of one door.
+     * Creates the adapter for one datagram listener.
      *
-     * @param quiet answers what does not belong into the log.
+     * @param quiet answers the requests that need not be logged.
      */
     public DatagramAdapter(
             final DatagramLink link,
@@ -47,20 +50,20 @@ public final class DatagramAdapter implements ControlledMessageHandler, Speaker 
     }
 
     /**
-     * Takes what has arrived, as far as there is room.
+     * Processes received frames while the request sink has space, and returns their number.
      *
-     * @param limit at most so many frames.
+     * @param limit the maximum number of frames.
      */
     public int poll(final int limit) {
         return link.pollRequests(this, limit);
     }
 
-    /** Requests that were answered without a place in the log. */
+    /** Returns the number of requests refused before they reached the log. */
     public long refusedCount() {
         return refusedCount;
     }
 
-    /** Datagrams that were dropped, at the socket or here. */
+    /** Returns the number of datagrams dropped by the listener or by this adapter. */
     public long droppedCount() {
         return droppedCount + link.droppedCount();
     }

@@ -17,15 +17,15 @@ import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
 /**
- * The socket on which chunks speak in datagrams, and its thread, which sleeps while nobody does. Only sealed frames of open sessions get as far as the server's
- * loop; everything else is answered here, or dropped and counted.
+ * The UDP listener for chunks that connect by datagrams, with its own thread. Only authenticated frames of open
+ * sessions reach the server's main loop. Everything else is answered here, or dropped and counted.
  */
 public final class DatagramDoor implements AutoCloseable {
     private static final String THREAD_NAME = "stowage-datagrams";
     private static final int SOCKET_BUFFER_LENGTH = 4 << 20;
     private static final int AT_A_TIME = 64;
 
-    /** While answers are awaited from the loop, and while there is nothing to wait for but events. */
+    /** The polling interval shortly after a request, while replies from the main loop are expected. */
     private static final long BUSY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final long IDLE_PAUSE_MS = 100;
@@ -76,12 +76,12 @@ public final class DatagramDoor implements AutoCloseable {
     }
 
     /**
-     * Binds the socket, and serves.
+     * Binds the socket and starts the thread.
      *
-     * @param address      to listen on; port 0: any that is free.
-     * @param errorHandler told about what is not a client's fault.
-     * @return the door, to be closed after the loop.
-     * @throws IOException if the address cannot be had.
+     * @param address the address to listen on, with port 0 for any free port.
+     * @param errorHandler receives errors that are not caused by a client.
+     * @return the listener, to be closed after the main loop.
+     * @throws IOException if the address cannot be bound.
      */
     public static DatagramDoor open(
             final InetSocketAddress address,
@@ -99,12 +99,15 @@ public final class DatagramDoor implements AutoCloseable {
         return door;
     }
 
-    /** Where it listens. */
+    /** Returns the bound port. */
     public int port() {
         return channel.socket().getLocalPort();
     }
 
-    /** Datagrams that the kernel has dropped because the socket's buffer was full. Reads a file: not for a thread that serves. */
+    /**
+     * Returns the number of datagrams that the kernel dropped because the socket's buffer was full. It reads
+     * {@code /proc}, so do not call it on a thread that serves requests.
+     */
     public long overflowCount() {
         return channel.socket().getLocalSocketAddress() instanceof InetSocketAddress own ? KernelDrops.of(own) : 0;
     }
@@ -120,7 +123,7 @@ public final class DatagramDoor implements AutoCloseable {
                 }
                 link.sessionCount(sessions.size());
                 if (work == 0 && nowNs - lastTakenNs < BUSY_NS) {
-                    // Not on the socket: to be woken for each datagram costs more than the datagram.
+                    // Park rather than select: a wake-up for each datagram costs more than handling it.
                     LockSupport.parkNanos(BUSY_PAUSE_NS);
                 } else if (work == 0) {
                     selector.select(IDLE_PAUSE_MS);

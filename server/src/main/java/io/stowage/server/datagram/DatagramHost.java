@@ -1,31 +1,33 @@
 package io.stowage.server.datagram;
 
-/** What the door asks of the server behind it, from the socket's thread; the door for TLS asks from its own. */
+/**
+ * What a listener needs from its server or member to serve chunk sessions. Both the datagram listener and the TLS
+ * listener call it, each on its own thread.
+ */
 public interface DatagramHost {
-    /** Value of {@link #member()}: a server that stands alone. */
+    /** The value of {@link #member()} for a standalone server. */
     int STANDALONE = -1;
 
-    /** Which member of a cluster it is: its number; {@link #STANDALONE}. */
+    /** Returns the member ID, or {@link #STANDALONE}. */
     int member();
 
-    /** Longest command that it takes, bytes. */
+    /** Returns the maximum command length, in bytes. */
     int maxCommandLength();
 
-    /**
-     * Whether chunks are served here. A member that does not lead tells them to ask another one.
-     *
-     * @return false where it does not lead.
-     */
+    /** Returns whether this host serves chunks. A follower does not, and chunks are directed to try another member. */
     boolean isServing();
 
-    /** Whether a session is still served. It ends with the leadership in which it was opened, even if this member is elected again. */
+    /**
+     * Returns whether a session is still served. A session ends when this member loses leadership, even if it is
+     * re-elected.
+     */
     default boolean serves(final long sessionId) {
         return isServing();
     }
 
-    /** Gives a number to a session. */
+    /** Allocates a session ID. */
     long newSessionId();
 
-    /** Where the log ends: position, bytes; a moment old. */
+    /** Returns the log position in bytes, which may lag slightly. */
     long position();
 }

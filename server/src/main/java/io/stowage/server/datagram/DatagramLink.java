@@ -13,12 +13,14 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two rings between the thread of the socket and the server's loop. A frame that finds no room is dropped, as it might have been on the network: daemons say again what was
- * not answered.
+ * Two ring buffers that connect the listener thread with the server's main loop. A frame that does not fit is dropped,
+ * as the network might have done; storage daemons retry unanswered requests. The records have these fields, by byte
+ * offset:
  *
  * <pre>
- *  to the loop     0 session id        8 id of the chunk that speaks   12 zeros    16 frame
- *  to the socket   REPLY: 0 session id, 8 frame         EVENT: 0 id of the chunk, 0: all    8 frame
+ *  request   0 session ID                 8 sender's chunk ID   12 zeros   16 frame
+ *  REPLY     0 session ID                 8 frame
+ *  EVENT     0 chunk ID (zero for all)    8 frame
  * </pre>
  */
 public final class DatagramLink {
@@ -38,12 +40,11 @@ public final class DatagramLink {
     private volatile int sessionCount;
     private volatile @Nullable DatagramLink branch;
 
-    /** Empty rings. */
     public DatagramLink() {
         this(CAPACITY);
     }
 
-    /** Empty rings of so many bytes, a power of two. */
+    /** Creates a link whose rings each have the given capacity in bytes, a power of two. */
     DatagramLink(final int capacity) {
         this(new ManyToOneRingBuffer(memory(capacity)));
     }
@@ -58,8 +59,8 @@ public final class DatagramLink {
     }
 
     /**
-     * The link of a second door, that for TLS: its requests join those of this one, and it gets a copy of every answer, among which it finds
-     * those of its sessions. Once.
+     * Creates a second link, for the TLS listener. It shares this link's request ring and gets a copy of every reply
+     * and event, from which it picks those of its own sessions. Call only once.
      */
     public DatagramLink branch() {
         final DatagramLink second = new DatagramLink(requests);
@@ -67,28 +68,30 @@ public final class DatagramLink {
         return second;
     }
 
-    /** Sessions that are open behind the doors. */
+    /** Returns the number of open chunk sessions on both listeners. */
     public int sessionCount() {
         final DatagramLink second = branch;
         return sessionCount + (second == null ? 0 : second.sessionCount);
     }
 
-    /** By the socket's thread. */
+    /** Publishes the listener's session count. Called on the listener thread. */
     public void sessionCount(final int value) {
         sessionCount = value;
     }
 
-    /** By either thread: a datagram that nobody takes. */
+    /** Counts a dropped datagram. Thread-safe. */
     void countDropped() {
         droppedCount.incrementAndGet();
     }
 
-    /** Datagrams that were none of this protocol, came late, were not sealed as they should, or too many. */
+    /** Returns the number of datagrams dropped as malformed, late, unauthenticated or over a limit. */
     long droppedCount() {
         return droppedCount.get();
     }
 
-    /** By the socket's thread: a frame of an open session; false where there is no room. */
+    /**
+     * Queues a session's frame for the main loop, or returns false if it does not fit. Called on the listener thread.
+     */
     public boolean request(
             final long sessionId, final int sender, final DirectBuffer frame, final int offset, final int length) {
         final int index = claim(requests, REQUEST, REQUEST_OFFSET + length);
@@ -102,25 +105,28 @@ public final class DatagramLink {
         return true;
     }
 
-    /** By the loop. */
+    /** Passes queued requests to the handler, and returns their number. Called by the main loop. */
     int pollRequests(final ControlledMessageHandler handler, final int limit) {
         return requests.controlledRead(handler, limit);
     }
 
-    /** By the loop, which serves nobody now: what waits is dropped, and would be out of date by the time that it does. */
+    /**
+     * Discards the queued requests, which would be stale by the time that serving resumes. Called by the main loop when
+     * it stops serving.
+     */
     public void dropRequests() {
         requests.controlledRead((kind, buffer, index, length) -> ControlledMessageHandler.Action.CONTINUE);
     }
 
-    /** By the loop: answers a session, which may be over. */
+    /** Queues a reply to a session, which may have ended already. Called by the main loop. */
     public void reply(final long sessionId, final DirectBuffer frame, final int offset, final int length) {
         answer(REPLY, sessionId, frame, offset, length);
     }
 
     /**
-     * By the loop: tells chunks of something.
+     * Queues an event for chunks. Called by the main loop.
      *
-     * @param chunk id; 0: all.
+     * @param chunk the recipient's ID, or 0 for all chunks.
      */
     public void event(final int chunk, final DirectBuffer frame, final int offset, final int length) {
         answer(EVENT, Integer.toUnsignedLong(chunk), frame, offset, length);
@@ -141,12 +147,15 @@ public final class DatagramLink {
         }
     }
 
-    /** Negative where there is no room, now or ever: a ring throws at what is longer than an eighth of it. */
+    /**
+     * Claims space in a ring, and returns its index, or a negative value if the message does not fit. The ring itself
+     * would throw for a message longer than an eighth of its capacity.
+     */
     private static int claim(final RingBuffer ring, final int kind, final int length) {
         return length > ring.maxMsgLength() ? RingBuffer.INSUFFICIENT_CAPACITY : ring.tryClaim(kind, length);
     }
 
-    /** By the socket's thread. */
+    /** Passes queued replies and events to the handler, and returns their number. Called on the listener thread. */
     public int pollAnswers(final MessageHandler handler, final int limit) {
         return answers.read(handler, limit);
     }

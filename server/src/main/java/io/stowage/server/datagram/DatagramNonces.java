@@ -10,18 +10,22 @@ import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The nonces by which chunks in datagrams are challenged. Nothing is kept of who has not answered: a nonce follows from the address, the
- * request and the time, so that the answer also proves that the address is the client's. Belongs to the socket's thread.
+ * Generates stateless challenge nonces for datagram handshakes. A nonce is derived from the client's address, its
+ * request and the time. Nothing is therefore stored before the response, and a valid response also proves that the
+ * address is the client's. Confined to the listener thread.
  */
 final class DatagramNonces {
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final byte[] ownKey = new byte[SessionProof.LENGTH];
 
-    /** Another one after each start: the answer to a former server's challenge is out of date, and no sign of a wrong secret. */
+    /**
+     * A random offset for each run, so that a response to an earlier run's challenge counts as expired rather than as a
+     * wrong secret.
+     */
     private final long firstPeriod;
 
-    /** Beginnings of the nonces that opened a session, in the last two periods. */
+    /** The first eight bytes of each nonce that opened a session in the last two periods. */
     private final LongHashSet[] used = {new LongHashSet(), new LongHashSet()};
 
     private final long[] usedIn = {Long.MIN_VALUE, Long.MIN_VALUE};
@@ -35,7 +39,7 @@ final class DatagramNonces {
         return firstPeriod + nowNs / PERIOD_NS;
     }
 
-    /** An answer counts in the period of its challenge, and in the next one. */
+    /** Returns whether a challenge is still valid, which it is in its own period and the next. */
     boolean isRecent(final long period, final long nowNs) {
         return period == periodAt(nowNs) || period == periodAt(nowNs) - 1;
     }
@@ -50,7 +54,10 @@ final class DatagramNonces {
         return SessionProof.compute(ownKey, place, from.getPort(), Role.CHUNK.value(), claim.sender());
     }
 
-    /** False where it was used before: who repeats another one's answer must not end his session. Only for proved ones, so that strangers fill no memory. */
+    /**
+     * Marks a nonce as used, and returns false if it already was, so that a replayed response cannot end the original
+     * session. Call only after verifying the proof, so that unauthenticated clients consume no memory.
+     */
     boolean useOnce(final byte[] nonce, final long period) {
         final int half = (int) (period & 1);
         if (usedIn[half] != period) {

@@ -3,13 +3,13 @@ package io.stowage.server.datagram;
 import io.stowage.codecs.wire.DatagramSeal;
 import java.net.SocketAddress;
 
-/** One chunk that speaks in datagrams: all that is kept of it. Belongs to the socket's thread. */
+/** The state of one chunk's datagram session. Confined to the listener thread. */
 final class DatagramSession {
     final long id;
     final DatagramSeal seal;
     int sender;
 
-    /** The id that a registration in this session was answered with; the sender until then. */
+    /** The chunk ID that a registration in this session returned; until then, the sender ID. */
     int registered;
 
     SocketAddress address;

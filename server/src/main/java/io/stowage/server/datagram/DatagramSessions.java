@@ -30,19 +30,21 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions behind the door, a row each. Opens those that {@link Admission} lets in, lets sealed frames through to the server's loop, and seals its answers; everything else is answered in few words,
- * or dropped. Knows no socket. Belongs to the thread of the door.
+ * Implements the datagram session protocol, independently of the socket. It opens the sessions that {@link Admission}
+ * accepts, forwards their authenticated frames to the main loop, and signs the replies. Anything else gets a short
+ * refusal or is dropped. Confined to the listener thread.
  *
- * <p>A session that has registered a chunk goes on under that chunk's id, from the first frame that names it. All chunks have one secret, so
- * a second handshake would prove nothing new.
+ * <p>A session that has registered a chunk continues under that chunk's ID, from the first frame that uses it. All
+ * chunks share one secret, so a second handshake would prove nothing.
  *
- * <p>The source of a datagram may be forged. So outside a session no answer is longer than what it answers, and none is itself answered.
+ * <p>Source addresses can be forged. To prevent amplification and loops, a reply outside a session is never longer than
+ * its request, and is never itself answered.
  */
 final class DatagramSessions implements MessageHandler {
-    /** Where datagrams leave. */
+    /** Sends outgoing datagrams. */
     @FunctionalInterface
     interface Outlet {
-        /** Sends so many bytes from the start of the array, or loses them. */
+        /** Sends the first {@code length} bytes of the array, without a delivery guarantee. */
         void send(byte[] datagram, int length, SocketAddress to);
     }
 
@@ -63,7 +65,7 @@ final class DatagramSessions implements MessageHandler {
     private final RegisterChunkReplyDecoder registration = new RegisterChunkReplyDecoder();
     private final SessionEventFrame event;
 
-    /** Tells nothing of the cluster: whoever is refused may be a stranger. */
+    /** Encodes refusals without any cluster details, because the recipient may be unauthenticated. */
     private final SessionEventFrame refused = new SessionEventFrame(0, 0, DatagramHost.STANDALONE, 0);
 
     private final Long2ObjectHashMap<DatagramSession> byId = new Long2ObjectHashMap<>();
@@ -98,9 +100,9 @@ final class DatagramSessions implements MessageHandler {
     }
 
     /**
-     * Looks at a datagram.
+     * Handles a received datagram.
      *
-     * @return false where it was dropped: it is none of this protocol, came late, is not sealed as it should, or came from where too many come.
+     * @return false if it was dropped as malformed, late, unauthenticated or over a limit.
      */
     boolean onDatagram(final InetSocketAddress from, final byte[] datagram, final int length, final long timeNs) {
         in = datagram;
@@ -112,7 +114,8 @@ final class DatagramSessions implements MessageHandler {
                 strangers.allow(from.getAddress(), nowNs) && onConnect(from, length);
             case ChallengeResponseDecoder.TEMPLATE_ID ->
                 strangers.allow(from.getAddress(), nowNs) && onAnsweredChallenge(from, length);
-            // One without a frame is what a server sends back: two that answered it would never stop.
+            // A datagram without a frame is a server's "unknown session" reply. Two servers that answered those would
+            // loop forever.
             default ->
                 length > DatagramSeal.FRAME_OFFSET && DatagramSeal.isOfSession(in, length) && onFrame(from, length);
         };
@@ -128,7 +131,7 @@ final class DatagramSessions implements MessageHandler {
             tell(from, claim, 0, refusal);
             return true;
         }
-        // There is no session yet: the period stands in its place, and comes back with the answer.
+        // There is no session ID yet, so that field carries the period, which the response echoes.
         final long period = nonces.periodAt(nowNs);
         final DirectBuffer challenge =
                 ProofFrame.challenge(claim.correlationId(), period, nonces.of(from, claim, period));
@@ -165,7 +168,7 @@ final class DatagramSessions implements MessageHandler {
         final long id = frame.getLong(MessageHeaderDecoder.ENCODED_LENGTH, DatagramDecoder.BYTE_ORDER);
         final DatagramSession session = byId.get(id);
         if (session == null || !host.serves(id)) {
-            // The client finds another session, with the leader, before it says more.
+            // Echo the header, which makes the client open a new session with the leader.
             if (strangers.allow(from.getAddress(), nowNs)) {
                 outlet.send(in, DatagramSeal.FRAME_OFFSET, from);
             }
@@ -193,7 +196,7 @@ final class DatagramSessions implements MessageHandler {
         return link.request(id, session.sender, frame, DatagramSeal.FRAME_OFFSET, frameLength);
     }
 
-    /** The loop answers, or tells of an event. */
+    /** Sends a reply or event from the main loop to its sessions. */
     @Override
     public void onMessage(final int kind, final MutableDirectBuffer buffer, final int index, final int length) {
         final long to = buffer.getLong(index);
@@ -229,7 +232,7 @@ final class DatagramSessions implements MessageHandler {
         if (session.registered == session.sender) {
             session.registered = chunk;
         } else {
-            // Two answers differ, and the client may have heard either: its next handshake tells.
+            // Two registrations returned different IDs, and the client may have received either. Force a new handshake.
             byAddress.remove(session.address, session);
             forget(session);
         }
@@ -269,7 +272,7 @@ final class DatagramSessions implements MessageHandler {
         send(to, told, refused.length());
     }
 
-    /** Who is silent for as long as a session may be is forgotten; if it speaks again, it is told so. */
+    /** Removes the sessions that have timed out. Their clients find out when they next send. */
     void sweep(final long timeNs) {
         byAddress.values().removeIf(session -> {
             final boolean isSilent = timeNs - session.lastHeardNs > settings.sessionTimeoutNs();

@@ -12,13 +12,16 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.stream.Stream;
 
-/** How many datagrams Linux has dropped at a socket: the last column of its line in {@code /proc/net/udp} or {@code udp6}. */
+/**
+ * Reads how many datagrams Linux has dropped at a socket, from the last column of {@code /proc/net/udp} and
+ * {@code udp6}.
+ */
 final class KernelDrops {
     private static final int WORD_DIGITS = 2 * Integer.BYTES;
 
     private KernelDrops() {}
 
-    /** Of the socket that is bound to this address; 0 where the system does not tell. */
+    /** Returns the drop count of the socket bound to the address, or 0 if it is unavailable. */
     static long of(final InetSocketAddress socket) {
         return of(socket, Path.of("/proc/net/udp")) + of(socket, Path.of("/proc/net/udp6"));
     }
@@ -36,7 +39,9 @@ final class KernelDrops {
         }
     }
 
-    /** The kernel prints an address as words of 32 bits in the machine's byte order. */
+    /**
+     * Returns whether a column holds the given address, which the kernel prints as 32-bit words in native byte order.
+     */
     private static boolean isAddress(final String column, final InetAddress address) {
         final int digits = column.indexOf(':');
         final ByteBuffer bytes = ByteBuffer.allocate(digits / 2).order(ByteOrder.nativeOrder());

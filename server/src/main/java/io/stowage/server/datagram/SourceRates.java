@@ -5,10 +5,11 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How many datagrams that open no session yet come from each address in a second. Addresses share a fixed number of counts, by a rule that nobody outside knows. Single-threaded.
+ * Limits the rate of unauthenticated datagrams from each source address. Addresses are hashed into a fixed number of
+ * counters with a secret multiplier. Not thread-safe.
  */
 final class SourceRates {
-    /** More than all chunks of a large site need when they come back at once through one address. */
+    /** High enough for all chunks of a large site to reconnect at once through one address. */
     static final int MAX_PER_SECOND = 20_000;
 
     private static final int COUNTS = 1 << 10;
@@ -19,12 +20,12 @@ final class SourceRates {
     private long endNs;
     private boolean isBegun;
 
-    /** By a number that nobody can guess. */
+    /** Creates a limiter whose hash uses the given unpredictable number. */
     SourceRates(final int secret) {
         factor = secret | 1;
     }
 
-    /** Counts one more; false where there were too many in this second. */
+    /** Counts a datagram, and returns false if its source has exceeded the limit in the current second. */
     boolean allow(final InetAddress from, final long nowNs) {
         if (!isBegun || nowNs - endNs >= 0) {
             isBegun = true;

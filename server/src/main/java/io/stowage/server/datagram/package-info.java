@@ -1,7 +1,7 @@
 /**
- * The door for daemons: chunks speak to the server in plain datagrams, each sealed by a key of its session, so that a session costs a row and no stream. A thread
- * of its own holds the socket; the server's loop takes what passed, and gives back what is to be sent, over two rings. Used by the server's
- * assembly.
+ * The datagram listener for storage daemons. Chunks send plain UDP datagrams, each authenticated with a session key, so
+ * a session needs only a table entry and no Aeron stream. A dedicated thread owns the socket, and exchanges requests
+ * and replies with the main loop through two ring buffers.
  */
 @NullMarked
 package io.stowage.server.datagram;

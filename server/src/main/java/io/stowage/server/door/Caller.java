@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Set;
 
-/** Who is at the other end of a connection. Belongs to the door's thread. */
+/** The client at the other end of a TLS connection. Confined to the listener thread. */
 public final class Caller {
     private final Connections connections;
     private final Channel channel;
@@ -26,12 +26,12 @@ public final class Caller {
         return address;
     }
 
-    /** The roles that its certificate gives; none without one. */
+    /** Returns the roles that the client's certificate grants; empty if it presented none. */
     public Set<Role> certified() {
         return certified;
     }
 
-    /** It has proved who it is, and counts as a stranger no longer. */
+    /** Marks the connection as authenticated, which exempts it from the limits on unauthenticated ones. */
     public void admit() {
         connections.admit(this);
     }
@@ -44,7 +44,7 @@ public final class Caller {
         return channel;
     }
 
-    /** When its connection was accepted, by {@link System#nanoTime}. */
+    /** Returns the {@link System#nanoTime} at which the connection was accepted. */
     public long acceptedNs() {
         return acceptedNs;
     }

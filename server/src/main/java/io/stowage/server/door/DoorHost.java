@@ -14,11 +14,14 @@ import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
-/** The server or member behind the door, as the door sees it. Any thread. */
+/**
+ * The TLS listener's access to its server or member: settings, leadership, recent events and internal sessions.
+ * Thread-safe.
+ */
 public final class DoorHost implements AutoCloseable {
-    /** Who answers clients. */
+    /** Reports which host currently serves clients. */
     public interface Leadership {
-        /** Of a server that stands alone. */
+        /** The leadership of a standalone server, which always serves. */
         Leadership ALONE = new Leadership() {
             @Override
             public boolean isLeading() {
@@ -36,32 +39,38 @@ public final class DoorHost implements AutoCloseable {
             }
         };
 
-        /** Whether this host does. Asked in every turn of the door. */
+        /** Returns whether this host serves clients. Called in each duty cycle of the listener. */
         boolean isLeading();
 
-        /** Whether this host has led without interruption since a time of {@link System#nanoTime}. */
+        /** Returns whether this host has been the leader continuously since the given {@link System#nanoTime}. */
         default boolean hasLedSince(final long timeNs) {
             return isLeading();
         }
 
-        /** This member's number; -1 if this is no cluster. */
+        /** Returns this member's ID, or -1 on a standalone server. */
         default int ownMember() {
             return DatagramHost.STANDALONE;
         }
 
-        /** The member that does; -1: none is known or heard, or this is no cluster. */
+        /**
+         * Returns the leader's member ID, or -1 if the leader is unknown or unresponsive, or this is a standalone
+         * server.
+         */
         int leaderMember();
 
-        /** Whether this member is known to hear too few others to elect a leader. */
+        /** Returns whether this member is known to reach too few others to elect a leader. */
         default boolean lacksMajority() {
             return false;
         }
 
-        /** Host and port of another member's door; empty where the member is none, or this one. */
+        /**
+         * Returns the {@code host:port} of another member's TLS listener, or an empty string for this or an unknown
+         * member.
+         */
         String doorOf(int member, int ownPort);
     }
 
-    /** The way of datagrams into the loop. */
+    /** The path by which chunk sessions reach the main loop, shared with the datagram listener. */
     public record ChunkWay(DatagramLink link, DatagramHost host) {}
 
     private final ListenerSettings ctx;
@@ -75,10 +84,10 @@ public final class DoorHost implements AutoCloseable {
     private @Nullable Aeron aeron;
 
     /**
-     * Of one host.
+     * Creates the context for one host.
      *
-     * @param channel on which the SDK reaches it through its own media driver.
-     * @param chunks  null where it takes no datagrams: chunks get sessions like all others then.
+     * @param channel the channel on which the SDK reaches the host through the host's own media driver.
+     * @param chunks null if the host accepts no datagrams, in which case chunks get ordinary relayed sessions.
      */
     public DoorHost(
             final ListenerSettings ctx,
@@ -95,7 +104,7 @@ public final class DoorHost implements AutoCloseable {
         this.errors = errors;
     }
 
-    /** Its settings, with the secrets and the list of refusals. */
+    /** Returns the host's settings, including its secrets and its record of refused clients. */
     public ListenerSettings context() {
         return ctx;
     }
@@ -108,54 +117,60 @@ public final class DoorHost implements AutoCloseable {
         events = value;
     }
 
-    /** The engine's recent events; null: none are kept. */
+    /** Returns the engine's recent events, or null if the history is disabled. */
     public @Nullable EventHistory events() {
         return events;
     }
 
-    /** Takes what is not a client's fault. */
+    /** Returns the handler for errors that are not caused by a client. */
     public ErrorHandler errors() {
         return errors;
     }
 
-    /** Whether clients are served here; else they are sent on to {@link #doorOf} the {@link #leaderMember}. */
+    /** Returns whether this host serves clients. If not, they are redirected to the {@link #leaderMember}. */
     public boolean isLeading() {
         return leadership.isLeading();
     }
 
     /**
-     * Whether this host has led without interruption since a time of {@link System#nanoTime}. If not, a command that may be that old must be
-     * dropped: another leader may have acknowledged newer ones.
+     * Returns whether this host has been the leader continuously since the given {@link System#nanoTime}. If not, a
+     * command that may be that old must be dropped, because another leader may have acknowledged newer ones.
      */
     public boolean hasLedSince(final long timeNs) {
         return leadership.hasLedSince(timeNs);
     }
 
     /**
-     * Whether a command that its client sent after the given time may be offered to a {@link #newSession session with this host}. Such a
-     * session follows a new leader, possibly before this member knows that it was deposed. Do not poll it between this check and the offer: the
-     * frame then carries the checked term, and no leader of another term accepts it.
+     * Returns whether a command that its client sent after the given time may be offered to a
+     * {@link #newSession session with this host}. Such a session follows a new leader, possibly before this member
+     * knows that it was deposed. Do not poll it between this check and the offer: the frame then carries the checked
+     * term, and no leader of another term accepts it.
      */
     public boolean maySubmit(final StowageClient session, final long sentAfterNs) {
         return session.leaderMember() == leadership.ownMember() && hasLedSince(sentAfterNs);
     }
 
-    /** -1: none is known, or this is no cluster. */
+    /** Returns the leader's member ID, or -1 if it is unknown or this is a standalone server. */
     public int leaderMember() {
         return leadership.leaderMember();
     }
 
-    /** Whether this member is known to hear too few others to elect a leader. */
+    /** Returns whether this member is known to reach too few others to elect a leader. */
     public boolean lacksMajority() {
         return leadership.lacksMajority();
     }
 
-    /** Host and port of another member's door; empty where the member is none, or this one. */
+    /**
+     * Returns the {@code host:port} of another member's TLS listener, or an empty string for this or an unknown member.
+     */
     public String doorOf(final int member) {
         return leadership.doorOf(member, port);
     }
 
-    /** Settings of a session with this host, for a client that has proved its role at the door: they hold the host's own secret for it. */
+    /**
+     * Returns the settings for an internal session with this host, on behalf of a client that the listener has
+     * authenticated. They use the host's own secret for the role.
+     */
     public SessionContext newSession(final Role role) {
         return new SessionContext()
                 .aeron(aeron())
@@ -181,7 +196,10 @@ public final class DoorHost implements AutoCloseable {
         port = bound;
     }
 
-    /** Made for the first session, and again after this process has stood still for so long that the driver gave it up. */
+    /**
+     * Returns the shared Aeron client. It is created on first use, and again if the driver timed it out during a long
+     * pause.
+     */
     private synchronized Aeron aeron() {
         if (aeron == null || aeron.isClosed()) {
             final String directory = ctx.media().aeronDirectoryName();

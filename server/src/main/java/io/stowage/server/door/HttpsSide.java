@@ -2,15 +2,16 @@ package io.stowage.server.door;
 
 import io.netty.channel.Channel;
 
-/** Serves the connections of the door that did not ask for frames. Handed to the host by whoever can read JSON. */
+/** Serves the TLS connections that did not negotiate the binary protocol. The JSON API module implements it. */
 public interface HttpsSide extends AutoCloseable {
     /**
-     * Adds its handlers to a connection whose TLS is agreed. On the door's thread, which must not wait. Unless {@link Caller#admit} is called
-     * in time, the door closes the connection; from then on this side has to end it when it is idle.
+     * Adds the HTTP handlers to a connection after its TLS handshake. Runs on the listener thread, and must not block.
+     * The listener closes the connection unless {@link Caller#admit} is called in time; after that call, the
+     * implementation must close it when idle.
      */
     void accept(Channel channel, Caller caller);
 
-    /** Before the door's connections are closed. */
+    /** Stops serving. Called before the listener closes its connections. */
     @Override
     void close();
 }

@@ -24,7 +24,7 @@ public interface ListenerSettings {
     /** {@return the length of the longest command, in bytes} */
     int maxCommandBytes();
 
-    /** {@return what serves the JSON API; null: the listener accepts frames only} */
+    /** {@return the factory of the JSON API, or null if the listener accepts only binary frames} */
     @Nullable
     Function<DoorHost, HttpsSide> https();
 }

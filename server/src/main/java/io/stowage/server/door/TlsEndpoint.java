@@ -8,22 +8,23 @@ import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 
 /**
- * Host and port of a door for TLS.
+ * The host and port of a TLS listener.
  *
- * @param host name or address, without brackets.
- * @param port 0: any that is free.
+ * @param host a name or address, without brackets.
+ * @param port the port, or 0 for any free port.
  */
 public record TlsEndpoint(String host, int port) {
-    /** A host that is called tls has only its port behind it. */
+    /** Matches a scheme prefix or a trailing slash. In {@code tls:PORT}, "tls" is a host name rather than a scheme. */
     private static final Pattern SCHEME_OR_SLASH = Pattern.compile("(?i)^(?:https://|tls:(?=.*[]:.]))|/$");
 
     private static final Pattern NO_HOST = Pattern.compile("(:[^:]*)?");
     private static final Pattern HOST = Pattern.compile("[^\\s:/]+|[0-9a-fA-F:.]+(%.+)?");
 
     /**
-     * Reads HOST or HOST:PORT as people write it; without a host it means all addresses.
+     * Parses {@code HOST} or {@code HOST:PORT}, ignoring a scheme and a trailing slash. An empty host means all
+     * addresses.
      *
-     * @throws ServerException if it is neither.
+     * @throws ServerException if the text is malformed.
      */
     public static TlsEndpoint parse(final String told) {
         final String text = SCHEME_OR_SLASH.matcher(told.strip()).replaceAll("");
@@ -47,9 +48,9 @@ public record TlsEndpoint(String host, int port) {
     }
 
     /**
-     * Looks the name up.
+     * Resolves the host name.
      *
-     * @throws ServerException if it leads nowhere.
+     * @throws ServerException if it does not resolve.
      */
     public InetSocketAddress address() {
         final InetSocketAddress address = AddressCache.shared().socketAddress(host, port);

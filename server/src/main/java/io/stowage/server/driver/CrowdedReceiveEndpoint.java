@@ -24,12 +24,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * A socket that hundreds of clients publish to. Aeron takes one datagram from each socket in a turn of its loop, and a turn takes longer the
- * more streams there are: from some hundreds on, clients send more by their heartbeats alone than would be taken. Here a turn takes
- * whatever waits, up to a bound. Belongs to the driver's receiver.
+ * A receive endpoint that reads queued datagrams in bulk, for a socket to which hundreds of clients publish. Aeron
+ * reads one datagram per socket and duty cycle, and a cycle takes longer with more streams. With a few hundred clients,
+ * heartbeats alone would arrive faster than they are read. Confined to the driver's receiver thread.
  */
 public final class CrowdedReceiveEndpoint extends ReceiveChannelEndpoint {
-    /** So that one socket does not keep the driver from everything else. */
+    /** The limit per socket and duty cycle, so that one socket cannot starve the driver's other work. */
     static final int MAX_DATAGRAMS = 256;
 
     private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
@@ -54,7 +54,7 @@ public final class CrowdedReceiveEndpoint extends ReceiveChannelEndpoint {
         this.port = channel.remoteData().getPort();
     }
 
-    /** Makes such endpoints for one driver. */
+    /** Returns the endpoint factory for one driver. */
     public static ReceiveChannelEndpointSupplier supplier(final DriverNews news, final DatagramFilter filter) {
         final Received received = new Received();
         return (channel, dispatcher, status, context) ->
@@ -113,9 +113,11 @@ public final class CrowdedReceiveEndpoint extends ReceiveChannelEndpoint {
     }
 
     /**
-     * The leader's archive revokes a catch-up replay as soon as the follower has recorded it. If the follower has not added the live log as
-     * a second destination by then, its image closes with entries that the service has not read, and the consensus module waits for the
-     * service for ever. So that heartbeat is dropped, as the network might have done: the leader stops the catch-up by a message anyway.
+     * Returns whether a frame is the heartbeat that revokes a catch-up replay. The leader's archive sends it as soon as
+     * the follower has recorded the replay. If the follower has not added the live log as a second destination by then,
+     * its image closes with entries that the service has not read, and the consensus module waits for the service
+     * forever. The heartbeat is therefore dropped, as the network might have done; the leader also ends the catch-up
+     * with a message.
      */
     private boolean revokesCatchUpReplay(
             final DataHeaderFlyweight header, final UnsafeBuffer buffer, final int length) {
@@ -127,7 +129,7 @@ public final class CrowdedReceiveEndpoint extends ReceiveChannelEndpoint {
 
     private void takeWhatWaits(final int transportIndex) {
         if (hasDestinationControl()) {
-            // It has several sockets, of few senders each.
+            // A multi-destination endpoint has several sockets, each with few senders.
             return;
         }
         for (int i = 1; i < MAX_DATAGRAMS; i++) {
@@ -155,7 +157,9 @@ public final class CrowdedReceiveEndpoint extends ReceiveChannelEndpoint {
         }
     }
 
-    /** The datagram that is looked at, of all endpoints of a driver: they share a thread. */
+    /**
+     * The buffer for the current datagram. All receive endpoints of a driver share it, because they run on one thread.
+     */
     private static final class Received {
         private final ByteBuffer bytes =
                 BufferUtil.allocateDirectAligned(Configuration.MAX_UDP_PAYLOAD_LENGTH, BitUtil.CACHE_LINE_LENGTH);

@@ -23,8 +23,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * A socket from which hundreds of streams go to one place, as those of many clients in one process do: a turn of the driver's loop takes all
- * that was said to them and waits, not one datagram. The counterpart of {@link CrowdedReceiveEndpoint}. Belongs to the driver's sender.
+ * A send endpoint that reads queued control messages in bulk, rather than one per duty cycle. It is for a socket that
+ * carries hundreds of streams to one destination, as in a process with many clients. The counterpart of
+ * {@link CrowdedReceiveEndpoint}. Confined to the driver's sender thread.
  */
 public final class CrowdedSendEndpoint extends SendChannelEndpoint {
     private final QuietHeartbeats heartbeats = new QuietHeartbeats();
@@ -45,7 +46,7 @@ public final class CrowdedSendEndpoint extends SendChannelEndpoint {
         this.filter = filter;
     }
 
-    /** Makes such endpoints for one driver. */
+    /** Returns the endpoint factory for one driver. */
     public static SendChannelEndpointSupplier supplier(final DriverNews news, final DatagramFilter filter) {
         final Received received = new Received();
         return (channel, status, context) -> new CrowdedSendEndpoint(channel, status, context, received, news, filter);
@@ -96,12 +97,12 @@ public final class CrowdedSendEndpoint extends SendChannelEndpoint {
             case HDR_TYPE_SM -> super.onStatusMessage(received.status, received.buffer, length, source, conductor);
             case HDR_TYPE_NAK -> onNakMessage(received.missing, received.buffer, length, source);
             case HDR_TYPE_ERR -> onError(received.error, received.buffer, length, source, conductor);
-            // Measurements of round trips and Aeron's own response channels, neither of which is used.
+            // Neither RTT measurements nor Aeron's response channels are used.
             default -> {}
         }
     }
 
-    /** The datagram that is looked at, of all endpoints of a driver: they share a thread. */
+    /** The buffer for the current datagram. All send endpoints of a driver share it, because they run on one thread. */
     private static final class Received {
         private final ByteBuffer bytes =
                 BufferUtil.allocateDirectAligned(Configuration.MAX_UDP_PAYLOAD_LENGTH, BitUtil.CACHE_LINE_LENGTH);

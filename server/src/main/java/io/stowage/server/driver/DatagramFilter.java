@@ -5,20 +5,20 @@ import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Sees the datagrams of a media driver, on the driver's threads. It must not block. */
+/** Inspects, changes or drops the datagrams of a media driver. It runs on the driver's threads and must not block. */
 public interface DatagramFilter {
     /** Lets everything pass. */
     DatagramFilter NONE = new DatagramFilter() {};
 
-    /** A datagram is about to be sent. Its bytes may be changed, but not its position or limit. */
+    /** Called before a datagram is sent. May change its bytes, but not its position or limit. */
     default void onSend(final ByteBuffer datagram) {}
 
-    /** Whether a datagram with data frames is passed on to Aeron. Its bytes may be changed. */
+    /** Returns whether to pass a received data datagram on to Aeron. May change its bytes. */
     default boolean accepts(final int localPort, final UnsafeBuffer datagram, final int length) {
         return true;
     }
 
-    /** The reply to a datagram of Aeron's extension type, which Aeron itself ignores; null for none. */
+    /** Returns the reply to a datagram of Aeron's extension type, which Aeron itself ignores, or null for no reply. */
     default @Nullable ByteBuffer reply(
             final int localPort, final UnsafeBuffer datagram, final int length, final InetSocketAddress source) {
         return null;

@@ -14,19 +14,23 @@ import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * The clock of a media driver, which lets its clients live when the machine's clock is set: it moves along what they and the driver last
- * wrote of themselves, before anybody is judged by it. The driver's conductor alone brings it up to date, at most each millisecond. Clients should go by
- * {@link io.stowage.codecs.wire.DriverTime}; one that goes by the machine's clock may still notice the step before the driver does.
+ * A media driver clock that keeps clients from timing out when the system clock is stepped. On a step, it resets the
+ * heartbeat timestamps of the driver and its clients before any timeout is checked. Only the driver's conductor updates
+ * it, at most once per millisecond. Clients should use {@link io.stowage.codecs.wire.DriverTime}; a client that uses
+ * the system clock may still see the step before the driver does.
  */
 public final class DriverClock extends CachedEpochClock {
-    /** Less than any timeout; more than a conductor is delayed between its looks at the two clocks. */
+    /**
+     * The threshold for a clock step: shorter than any timeout, but longer than the conductor is delayed between
+     * reading the two clocks.
+     */
     private static final long STEP_MS = 500;
 
     private final File file;
     private final NanoClock nanoClock;
     private long updatedNs;
 
-    /** Of a driver that is to be started. */
+    /** Creates the clock for a driver that will be started in the given directory. */
     public DriverClock(final String aeronDirectory) {
         this(new File(aeronDirectory, CncFileDescriptor.CNC_FILE), SystemNanoClock.INSTANCE);
     }
@@ -47,7 +51,10 @@ public final class DriverClock extends CachedEpochClock {
         super.update(nowMs);
     }
 
-    /** First the driver's own sign of life, by which its clients go; then theirs, that they may not have written since. */
+    /**
+     * Sets all heartbeat timestamps to the new time: first the driver's, which clients use as their clock, then those
+     * of the clients, which may not have updated them yet.
+     */
     private void follow(final long nowMs) {
         final MappedByteBuffer mapped = IoUtil.mapExistingFile(file, "CnC file");
         try {

@@ -10,9 +10,9 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An idle strategy that rests while a media driver sees no more than the heartbeats and status messages by which streams say that they are there. Hundreds of
- * quiet sessions bring some in each turn of its loop: taken for work, they would keep a processor busy. News are streams that begin, carry data or
- * miss some, and commands of the driver's clients. Belongs to the driver's one thread.
+ * An idle strategy that lets a media driver idle while it sees only heartbeats and status messages. With hundreds of
+ * idle sessions, some arrive in every duty cycle, and counting them as work would keep a CPU busy. Only stream setups,
+ * data, NAKs and client commands count as activity. Confined to the driver's shared thread.
  */
 public final class DriverNews implements IdleStrategy {
     private final IdleStrategy strategy;
@@ -24,12 +24,15 @@ public final class DriverNews implements IdleStrategy {
         this.strategy = strategy;
     }
 
-    /** A stream begins, carries data, or misses some. */
+    /** Records a stream setup, a data frame or a NAK. */
     void heard() {
         isNew = true;
     }
 
-    /** Looks at the commands of the driver's clients from now on; until then every turn with work counts. */
+    /**
+     * Starts to monitor the driver's command buffer; until then, all work counts as activity. Returns the mapped file,
+     * which the caller must unmap.
+     */
     public MappedByteBuffer watch(final File cncFile) {
         final MappedByteBuffer mapped = IoUtil.mapExistingFile(cncFile, CncFileDescriptor.CNC_FILE);
         commands = new ManyToOneRingBuffer(

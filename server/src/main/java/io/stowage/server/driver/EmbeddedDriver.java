@@ -22,27 +22,33 @@ import org.jspecify.annotations.Nullable;
 /**
  * The media driver inside the server's process.
  *
- * <p>A driver that was killed leaves its directory behind, and looks alive for as long as its heartbeat is young, so that a
- * server started again at once would be refused. The directory is therefore deleted without asking the heartbeat where its
- * owner is certainly gone: where its name was derived from the server's directory, whose lock this process holds, or where the
- * process that it names does not exist.
+ * <p>A killed driver leaves its directory behind and appears alive until its heartbeat times out, which would prevent
+ * an immediate restart. The directory is therefore deleted regardless of the heartbeat if its owner is certainly gone:
+ * either its name was derived from the data directory, which this process has locked, or the process recorded in it no
+ * longer exists.
  */
 public final class EmbeddedDriver implements AutoCloseable {
     /**
-     * How often the driver's thread for names and network channels looks for work: seldom while there is none, for each time it takes a
-     * processor from a loop that spins. The first channel after a while waits for it.
+     * The shortest park time of the driver's thread for name resolution and channel setup. The thread polls rarely when
+     * idle, because each wake-up takes a CPU from a spinning loop. This delays the first channel after a pause.
      */
     private static final long EXECUTOR_PARK_MIN_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final long EXECUTOR_PARK_MAX_NS = TimeUnit.MILLISECONDS.toNanos(16);
 
-    /** Counters of Aeron that a session takes: of itself, two publications, their channel, and an image; about 19, and room. */
+    /**
+     * Aeron counters per session: about 19 for the session, two publications, their channel and an image, plus a
+     * margin.
+     */
     private static final int COUNTERS_OF_A_SESSION = 24;
 
-    /** The driver has one file for the counters' values, four times as much for their names, and some MiB more: of 2 GiB at most. */
+    /**
+     * The limit for counter values. The driver's CnC file, at most 2 GiB, also holds four times as much metadata and a
+     * few MiB of other buffers.
+     */
     private static final int MAX_COUNTER_BYTES = 400 << 20;
 
-    /** Whose counters fit. */
+    /** The most sessions whose counters fit into the CnC file. */
     private static final int MAX_SESSIONS = 1 << 17;
 
     private final CrowdedDriver driver;
@@ -56,7 +62,8 @@ public final class EmbeddedDriver implements AutoCloseable {
     }
 
     /**
-     * Starts a driver for as many sessions as may be open, which it lets live through a silence of the network as long as they may be silent themselves.
+     * Starts a driver that is sized for the maximum number of sessions, and whose stream timeouts are at least the
+     * session timeout.
      *
      * @return the driver, to be closed by the caller.
      * @throws ServerException if it cannot be started.
@@ -125,7 +132,7 @@ public final class EmbeddedDriver implements AutoCloseable {
                             + "); choose another aeron directory",
                     e);
         } catch (final InternalError full) {
-            // What the virtual machine says where a mapped file has no room on its disk.
+            // The JVM throws this when the file system of a mapped file is full.
             throw new ServerException(
                     "the file system of " + directory
                             + " has too little free space for the media driver; enlarge it (in a container: --shm-size"
@@ -134,7 +141,7 @@ public final class EmbeddedDriver implements AutoCloseable {
         }
     }
 
-    /** {@return the driver's duty cycle where nobody else runs it, else null} */
+    /** {@return the invoker of the driver's duty cycle, or null if the driver has its own threads} */
     public @Nullable AgentInvoker invoker() {
         return driver.driver().sharedAgentInvoker();
     }
@@ -146,7 +153,10 @@ public final class EmbeddedDriver implements AutoCloseable {
         driver.close();
     }
 
-    /** Where counters run out, everything else fails with the sessions: elections too. */
+    /**
+     * Returns the size of the counter buffer for a number of sessions. Running out of counters would break elections as
+     * well as sessions.
+     */
     public static int counterBytes(final int sessions) {
         if (sessions > MAX_SESSIONS) {
             throw new ServerException("session.max-sessions can be at most " + MAX_SESSIONS
@@ -175,7 +185,7 @@ public final class EmbeddedDriver implements AutoCloseable {
                 .publicationTermBufferLength(media.termBufferLength())
                 .termBufferSparseFile(true)
                 .clientLivenessTimeoutNs(media.livenessTimeoutNs())
-                // Aeron wants a dead client to be found before its half-written frame is skipped.
+                // Aeron requires a dead client to be detected before its partly written frame is skipped.
                 .publicationUnblockTimeoutNs(media.livenessTimeoutNs() * 3 / 2)
                 .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(media.livenessTimeoutNs()))
                 .errorHandler(errorHandler);

@@ -6,24 +6,22 @@ import java.io.File;
 import java.nio.MappedByteBuffer;
 import org.agrona.IoUtil;
 
-/** The process of a media driver on this machine. */
+/** Checks whether the process of a media driver on this machine is running. */
 public final class MediaDriverProcess {
     private static final long UNKNOWN = 0;
 
     private MediaDriverProcess() {}
 
     /**
-     * Whether it runs. A killed driver leaves its directory behind and looks alive by its heartbeat for a while; its process tells at
-     * once.
-     *
-     * @return true if it does.
+     * Returns whether the process that owns the Aeron directory is running. Unlike the driver's heartbeat, this detects
+     * a killed driver immediately.
      */
     public static boolean isAlive(final String aeronDirectory) {
         final long pid = pid(aeronDirectory);
         return pid != UNKNOWN && ProcessHandle.of(pid).isPresent();
     }
 
-    /** Whether a driver has left a directory behind, and its process has ended. */
+    /** Returns whether the Aeron directory was left behind by a process that has ended. */
     public static boolean isGone(final String aeronDirectory) {
         final long pid = pid(aeronDirectory);
         return pid != UNKNOWN && ProcessHandle.of(pid).isEmpty();

@@ -36,7 +36,7 @@ public final class MediaFilesWatch implements AutoCloseable {
         this.task = new PeriodicTask(THREAD_NAME, intervalMs, this::look, errorHandler);
     }
 
-    /** Watches the directory of a driver that runs. */
+    /** Starts to watch the directory of a running driver. */
     static MediaFilesWatch start(final String directory, final ErrorHandler errorHandler) {
         return start(directory, LOOK_INTERVAL_MS, errorHandler);
     }
@@ -55,7 +55,10 @@ public final class MediaFilesWatch implements AutoCloseable {
                 null);
     }
 
-    /** Needs two checks in a row: an external driver deletes its files when it shuts down, which its clients report more precisely. */
+    /**
+     * Stops the host if the files are missing in two consecutive checks. One is not enough: an external driver deletes
+     * its files when it shuts down, which its clients report with a better message.
+     */
     private void look() {
         final boolean isMissing = !identities(file.toPath()).containsAll(identities);
         if (isMissing && wasMissing) {
@@ -72,7 +75,7 @@ public final class MediaFilesWatch implements AutoCloseable {
                 found.add(Objects.requireNonNullElse(
                         Files.readAttributes(path, BasicFileAttributes.class).fileKey(), path));
             } catch (final IOException missing) {
-                // Left out of the list.
+                // A missing file is left out of the list.
             }
         }
         return found;

@@ -5,8 +5,9 @@ import java.nio.ByteBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Which heartbeats of a socket's streams need not be sent. Aeron sends ten a second, so that a receiver soon sees that the last frame is missing; a second
- * after that frame one in ten says well enough that the stream is there. Belongs to the driver's sender.
+ * Suppresses most heartbeats of a socket's idle streams. Aeron sends ten per second, so that a receiver soon detects
+ * the loss of the last frame. From one second after that frame, every tenth is enough to keep the stream alive.
+ * Confined to the driver's sender thread.
  */
 public final class QuietHeartbeats {
     private static final int EVERY = 10;
@@ -19,7 +20,7 @@ public final class QuietHeartbeats {
         private int heartbeats;
     }
 
-    /** Whether a datagram is a heartbeat that nobody misses. */
+    /** Returns whether a datagram is a heartbeat that need not be sent. */
     public boolean isSpared(final ByteBuffer datagram) {
         if (datagram.remaining() != DataHeaderFlyweight.HEADER_LENGTH) {
             return false;

@@ -7,10 +7,13 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Backs off to a tenth of a millisecond, so that whoever asks again and again waits no longer than that; and to nearly a whole one once nobody has asked for
- * a while, so that an idle server leaves the processor alone. The while is a millisecond after something that came alone, as the heartbeats of many clients do, and doubles with
- * each thing that comes within it, up to some dozens. While no client has a session, pauses go on doubling up to 10 milliseconds: only who connects can wait then.
- * Not thread-safe.
+ * An idle strategy that parks briefly while requests keep arriving, and longer once the server is quiet, to save CPU
+ * time.
+ *
+ * <p>It backs off to 0.1 ms at first, and to almost 1 ms after a period without work. That period is about a
+ * millisecond after an isolated message such as a heartbeat, and doubles with each message that arrives within it, up
+ * to a few dozen milliseconds. While no client has a session, the park time keeps doubling up to 10 ms, which delays
+ * only new connections. Not thread-safe.
  */
 public final class QuietIdleStrategy implements IdleStrategy {
     private static final long MAX_SPINS = 10;
@@ -18,13 +21,19 @@ public final class QuietIdleStrategy implements IdleStrategy {
     private static final long MIN_PARK_NS = TimeUnit.MICROSECONDS.toNanos(1);
     private static final long MAX_PARK_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
-    /** With what the kernel adds, the first request after a pause is taken within a millisecond. */
+    /**
+     * Chosen so that, including the kernel's wake-up latency, the first request after a pause is read within a
+     * millisecond.
+     */
     private static final long QUIET_PARK_NS = TimeUnit.MICROSECONDS.toNanos(900);
 
-    /** Less than the datagram door waits for an answer before it rests itself. */
+    /**
+     * The longest park while there are no sessions. Shorter than the time for which the datagram listener polls for a
+     * reply before it sleeps.
+     */
     private static final long DESERTED_PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    /** Turns without work: the first ones spin and yield. */
+    /** The minimum number of idle cycles before the server counts as quiet. The first of them spin and yield. */
     private static final int LEAST_TURNS = 40;
 
     private static final int MOST_TURNS = 400;
@@ -60,12 +69,12 @@ public final class QuietIdleStrategy implements IdleStrategy {
         }
     }
 
-    /** Whether there was nothing to do for so long that nobody is likely to wait. */
+    /** Returns whether there has been no work for so long that a longer park is unlikely to delay a client. */
     boolean isQuiet() {
         return idleTurns >= quietAfter;
     }
 
-    /** The next pause, once it is quiet. */
+    /** Returns the next park time while the server is quiet. */
     long nextParkNs() {
         parkNs = isDeserted.getAsBoolean() ? Math.min(2 * parkNs, DESERTED_PARK_NS) : QUIET_PARK_NS;
         return parkNs;

@@ -11,33 +11,34 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the system allows this process, of which many sessions need much. What cannot be read counts as unlimited.
+ * The operating system's limits that matter for a server with many sessions. A limit that cannot be read counts as
+ * unlimited.
  *
- * @param memoryMaps         files that it may map.
- * @param openFiles          descriptors that it may have.
- * @param receiveBufferBytes that may wait at a socket.
+ * @param memoryMaps the maximum number of memory mappings.
+ * @param openFiles the maximum number of file descriptors.
+ * @param receiveBufferBytes the maximum size of a socket's receive buffer.
  */
 public record SystemLimits(long memoryMaps, long openFiles, long receiveBufferBytes) {
     /** Buffers of a session's two streams, each mapped by the driver and by its client. */
     private static final int MAPS_OF_A_SESSION = 4;
 
-    /** Its socket, and what its buffers are mapped from. */
+    /** A session's socket and the files of its two stream buffers. */
     private static final int FILES_OF_A_SESSION = 3;
 
     /**
-     * Heartbeats of a session in ten milliseconds, for which the driver may be busy elsewhere: ten a second, of which the kernel charges each with
-     * 768 bytes, against twice the limit.
+     * Receive buffer for the heartbeats that a session sends in the 10 ms that the driver may be busy. There are ten
+     * per second, and the kernel charges 768 bytes for each against twice the configured limit.
      */
     private static final int BUFFER_BYTES_OF_A_SESSION = 39;
 
-    /** Of the virtual machine, the journal, snapshots. */
+    /** An allowance for the mappings and files of the JVM, the journal and snapshots. */
     private static final int OTHERS = 4_096;
 
     private static final long UNLIMITED = Long.MAX_VALUE;
     private static final Path PROC = Path.of("/proc");
     private static final String OPEN_FILES = "Max open files";
 
-    /** Those of this process. */
+    /** Reads the limits of this process. */
     public static SystemLimits read() {
         return read(PROC);
     }
@@ -54,12 +55,15 @@ public record SystemLimits(long memoryMaps, long openFiles, long receiveBufferBy
                 number(text(proc.resolve("sys/net/core/rmem_max"))));
     }
 
-    /** How many files a server must be allowed to map for so many sessions. */
+    /** Returns the number of memory mappings that a server needs for the given number of sessions. */
     public static long memoryMapsFor(final int sessionCount) {
         return OTHERS + (long) MAPS_OF_A_SESSION * sessionCount;
     }
 
-    /** Which of them are too low for as many sessions as may be open: a sentence for each, with the command that raises it. */
+    /**
+     * Returns a warning for each limit that is too low for the maximum number of sessions, with the command that raises
+     * it.
+     */
     public List<String> warnings(final SessionContext sessions) {
         final List<String> warnings = new ArrayList<>();
         final String what = " for " + sessions.maxSessions() + " sessions (session.max-sessions)";
@@ -81,7 +85,10 @@ public record SystemLimits(long memoryMaps, long openFiles, long receiveBufferBy
         return warnings;
     }
 
-    /** Read through a buffer: the kernel gives a setting to the first read alone, however little that asks for. */
+    /**
+     * Returns a file's text, or an empty string if it is unreadable. It needs a buffer, because the kernel returns a
+     * sysctl value only to the first read, however short.
+     */
     private static String text(final Path file) {
         try (BufferedReader reader = Files.newBufferedReader(file, StandardCharsets.US_ASCII)) {
             return reader.readAllAsString();
@@ -90,7 +97,7 @@ public record SystemLimits(long memoryMaps, long openFiles, long receiveBufferBy
         }
     }
 
-    /** The first one of a line. */
+    /** Parses the first word of the text. Anything but a number counts as unlimited. */
     private static long number(final String text) {
         try {
             return Long.parseLong(text.strip().split("\\s+", 2)[0]);

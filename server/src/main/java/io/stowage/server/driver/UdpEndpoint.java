@@ -9,13 +9,13 @@ import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 
 /**
- * Where the server listens for clients of other processes.
+ * The UDP address on which the server listens for clients.
  *
- * @param host name or address; an IPv6 address in brackets.
- * @param port 0 for any that is free.
+ * @param host a name or address, with IPv6 addresses in brackets.
+ * @param port the port, or 0 for any free port.
  */
 public record UdpEndpoint(String host, int port) {
-    /** Said by whoever listens beyond this machine. */
+    /** The warning that a host logs if it listens on a non-loopback address. */
     public static final String OPEN_NETWORK =
             "remote clients are authenticated, but Aeron traffic is neither encrypted nor"
                     + " integrity-protected: see docs/operating/security.md for TLS and WireGuard";
@@ -30,7 +30,10 @@ public record UdpEndpoint(String host, int port) {
         }
     }
 
-    /** Without secrets nobody else is accepted: then nothing listens for others either, whatever is configured. */
+    /**
+     * Returns the endpoint to bind: loopback if no secrets are configured, because remote clients would be refused
+     * anyway, and otherwise this endpoint.
+     */
     public UdpEndpoint reachableWith(final Secrets secrets) {
         return secrets.isEmpty() && !address().isUnresolved() && !isLoopback()
                 ? new UdpEndpoint(address().getAddress() instanceof Inet6Address ? "[::1]" : "127.0.0.1", port)
@@ -46,7 +49,7 @@ public record UdpEndpoint(String host, int port) {
         return !address.isUnresolved() && address.getAddress().isLoopbackAddress();
     }
 
-    /** Binds the port for a moment, so that a port in use is found before a journal is read for minutes. */
+    /** Binds the port briefly, to detect a port in use before the journal replay, which may take minutes. */
     public void requireFree() {
         final InetSocketAddress address = address();
         if (address.isUnresolved()) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class EventHistory {
-    /** Records that a server keeps. */
+    /** The number of records that a server keeps. */
     public static final int CAPACITY = 16_384;
 
     /** The longest event that fits a record, in bytes. */
@@ -35,7 +35,7 @@ public final class EventHistory {
     private static final int FRAME = 24;
     private static final int RECORD_BYTES = FRAME + MAX_FRAME_BYTES;
 
-    /** A restore takes longer than this, and ticks are more frequent. */
+    /** A longer gap between entries gets a marker. A restore takes longer than this, and ticks are more frequent. */
     private static final long TIME_JUMP_MS = 2_000;
 
     private final int capacity;
@@ -47,10 +47,10 @@ public final class EventHistory {
     /** Index of the oldest valid record. It rises before that record is overwritten. */
     private final AtomicLong oldest = new AtomicLong();
 
-    /** A point in the log. The time tells it from the same position in the log of a restored backup. */
+    /** A point in the log. The time distinguishes it from the same position in the log of a restored backup. */
     public record Cursor(long position, long timeMs) {}
 
-    /** An event for the sessions of a role; {@code id} names one of them, and 0 all. */
+    /** An event for the clients of a role. {@code id} is the recipient's ID, or 0 for all. */
     public record Event(Cursor cause, Role role, int id, DirectBuffer frame) {}
 
     /** All events after a cursor, up to and including those of {@code end}. */
@@ -61,7 +61,10 @@ public final class EventHistory {
         ring = new UnsafeBuffer(new byte[capacity * RECORD_BYTES]);
     }
 
-    /** Starts an entry, given where the engine is before it. If that is not where the last entry ended, earlier events are dropped. */
+    /**
+     * Starts to record a log entry. If the engine's previous position is not where the last entry ended, earlier events
+     * are dropped.
+     */
     void beginEntry(final long previousPosition, final long previousTimeMs, final long position, final long timeMs) {
         final boolean isFirst = count.getPlain() == 0 || previousPosition != headPosition.getPlain();
         if (isFirst) {
@@ -107,13 +110,13 @@ public final class EventHistory {
         count.setRelease(index + 1);
     }
 
-    /** The newest entry that was applied. */
+    /** Returns the cursor of the newest applied entry. */
     public Cursor head() {
         final long position = headPosition.getAcquire();
         return new Cursor(position, headTimeMs.getAcquire());
     }
 
-    /** The events after a cursor; null if some are no longer kept, or if the cursor is not of this log. */
+    /** Returns the events after a cursor, or null if some are no longer kept or the cursor is from another log. */
     public @Nullable Page after(final Cursor cursor) {
         final Cursor head = head();
         final long end = count.getAcquire();

@@ -6,19 +6,22 @@ import io.stowage.engine.ReplySink;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Applies entries to an engine, and copies their events into a history. Followers do so too, so a failover loses none. Belongs to the engine's thread. */
+/**
+ * Applies entries to an engine, and copies their events into a history. Followers do so too, so a failover loses none.
+ * Confined to the engine thread.
+ */
 public final class EventRecorder implements ReplySink {
     private final Engine engine;
     private final @Nullable EventHistory history;
     private ReplySink sessions = ReplySink.NONE;
 
-    /** Without a history, entries are only applied. */
+    /** Creates a recorder. If the history is null, it only applies entries. */
     public EventRecorder(final Engine engine, final @Nullable EventHistory history) {
         this.engine = engine;
         this.history = history;
     }
 
-    /** As {@link Engine#onEntry}. */
+    /** Applies an entry with {@link Engine#onEntry}, and records its events. */
     public void apply(
             final long position,
             final long timestampMs,

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Folders that no other user of the machine may look into: journals and shared memory hold all commands. Where a file system has no such
- * permissions, nothing is done.
+ * Restricts directories to their owner, because journals and shared memory contain all commands. On file systems
+ * without POSIX permissions, access is not restricted.
  */
 public final class OwnerOnly {
     private static final Set<PosixFilePermission> PERMISSIONS = PosixFilePermissions.fromString("rwx------");
@@ -21,9 +21,7 @@ public final class OwnerOnly {
     private OwnerOnly() {}
 
     /**
-     * Makes a folder, and those around it that are missing, for its owner alone. One that is there stays as it is.
-     *
-     * @throws IOException if it cannot be made.
+     * Creates a directory and any missing parents, accessible only to the owner. An existing directory is not changed.
      */
     public static Path createFolder(final Path folder) throws IOException {
         return Files.createDirectories(
@@ -31,7 +29,7 @@ public final class OwnerOnly {
                 isPosix(folder) ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PERMISSIONS)} : NONE);
     }
 
-    /** Takes the permissions of all others from a folder. */
+    /** Removes all permissions of other users from a directory. */
     public static void close(final Path folder) {
         if (isPosix(folder)) {
             try {
@@ -43,9 +41,8 @@ public final class OwnerOnly {
     }
 
     /**
-     * What to tell whoever runs a server on a folder that others may look into, as version 0.1 made them.
-     *
-     * @return a line; none where all is well.
+     * Returns one warning if other users can access the directory, as with those that version 0.1 created; otherwise an
+     * empty list.
      */
     public static List<String> warnings(final Path folder) {
         try {
@@ -53,7 +50,7 @@ public final class OwnerOnly {
                     ? List.of("other users of this machine can access " + folder + "; run 'chmod 700 " + folder + "'")
                     : List.of();
         } catch (final IOException unreadable) {
-            // Whatever is wrong with it is told by whoever uses it.
+            // The code that uses the directory will report the error.
             return List.of();
         }
     }

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Pools that are uneven, and stay so although no operator wants that. */
+/** Creates the findings for pools that stay unbalanced although balancing is not paused. */
 final class BalanceFindings {
     private BalanceFindings() {}
 
@@ -26,12 +26,15 @@ final class BalanceFindings {
         }
     }
 
-    /** Balance would not run before the topology is stable either. Reports that are owed have their own finding. */
+    /**
+     * Returns whether balancing is stuck. Most obstacles count only once the topology is stable, because it would not
+     * run earlier anyway. Outstanding reports have their own finding.
+     */
     private static boolean isStuck(final BalanceRow row, final Observation seen) {
         return switch (row.state()) {
             case BLOCKED -> true;
             case NO_SLOTS, CHUNKS_UNUSABLE -> seen.status().topologyStable();
-            // What was only reserved, as by 'stowage alloc', is no data.
+            // Space that is only reserved, as by 'stowage alloc', holds no data to move.
             case NO_MOVERS ->
                 seen.status().topologyStable()
                         && !MoveWords.bystanders(seen.moves().movers()).isEmpty();

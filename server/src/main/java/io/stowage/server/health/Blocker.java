@@ -1,12 +1,12 @@
 package io.stowage.server.health;
 
 /**
- * What keeps an extent manager from emptying chunks that leave.
+ * The reason why an extent manager is not moving its segments off draining chunks.
  *
- * @param detail as in {@code finds no room}.
+ * @param detail a phrase such as {@code finds no free space}.
  */
 public record Blocker(int em, Cause cause, String detail) {
-    /** The gravest first. Scripts rely on the names. */
+    /** The causes, most serious first. Scripts rely on the names. */
     public enum Cause {
         SILENT(
                 "is unresponsive, and only it can move its segments",
@@ -41,7 +41,10 @@ public record Blocker(int em, Cause cause, String detail) {
         }
     }
 
-    /** As in {@code extent manager 21 waits for slots}; the same for as long as the cause lasts. */
+    /**
+     * Returns a description such as {@code extent manager 21 waits for slots}, which does not change while the cause
+     * lasts.
+     */
     public String text() {
         return "extent manager " + Integer.toUnsignedString(em) + ' ' + cause.meaning;
     }
@@ -50,7 +53,7 @@ public record Blocker(int em, Cause cause, String detail) {
         return cause.remedy.replace(" EM'", ' ' + Integer.toUnsignedString(em) + '\'');
     }
 
-    /** Whether it is part of every drain, and ends by itself. */
+    /** Returns whether the cause is a normal part of a drain, and ends without intervention. */
     public boolean passes() {
         return cause == Cause.NO_SLOT || cause == Cause.UNREPORTED;
     }

@@ -15,9 +15,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds why an extent manager does not empty chunks that leave, for {@code health} and for the commands that wait for it. */
+/**
+ * Determines why an extent manager is not moving its segments off draining chunks, for {@code health} and for commands
+ * that wait for a drain.
+ */
 public final class Blockers {
-    /** An older refusal says nothing about now: who is refused asks again well within this time. */
+    /** Older refusals are ignored, because a refused extent manager retries well within this time. */
     private static final long REFUSAL_COUNTS_MS = 600_000;
 
     private final Map<Integer, MoverRow> movers;
@@ -51,16 +54,16 @@ public final class Blockers {
                 Moves.hasSlots(state.config()));
     }
 
-    /** 0: it is heard. */
+    /** Returns how long an extent manager has been unresponsive, or 0 if it is responsive. */
     public long silentMs(final int em) {
         final ObstacleRow obstacle = obstacles.get(em);
         return obstacle == null ? 0 : obstacle.silentMs();
     }
 
     /**
-     * The gravest cause; none where the server knows of none.
+     * Returns the most serious known obstacle for an extent manager, if any.
      *
-     * @param hasSegments false: it has only reservations there.
+     * @param hasSegments false if it has only reservations on the draining chunks.
      */
     public Optional<Blocker> find(final int em, final boolean hasSegments) {
         final ObstacleRow obstacle = obstacles.get(em);

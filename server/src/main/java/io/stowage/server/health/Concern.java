@@ -4,18 +4,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * One whom a finding concerns.
+ * An object that a finding affects, such as a chunk or a pool.
  *
- * @param kind   as in {@code chunk}.
- * @param name   as people call it.
- * @param detail what is wrong there; empty: what the finding says.
+ * @param kind the type of object, such as {@code chunk}.
+ * @param name its display name.
+ * @param detail what is wrong with it; empty if the finding's summary is enough.
  */
 public record Concern(String kind, int id, String name, String detail) {
     public static Concern of(final String kind, final int id, final String name) {
         return new Concern(kind, id, name, "");
     }
 
-    /** As in {@code chunk 7 (n3:10201)}. */
+    /** Returns a description such as {@code chunk 7 (n3:10201)}, followed by any detail. */
     public String text() {
         return kind + ' ' + id + (name.isEmpty() ? "" : " (" + name + ')') + (detail.isEmpty() ? "" : ": " + detail);
     }

@@ -6,7 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
-/** Certificates that expire, and certificates or secrets that cannot be reloaded. A row's subject is its member plus one, or 0. */
+/**
+ * Creates the findings for expiring certificates, and for certificates or secrets that cannot be reloaded. A fault's
+ * subject is the member ID plus one, or 0 for a standalone server.
+ */
 final class CredentialFindings {
     private CredentialFindings() {}
 
@@ -40,7 +43,7 @@ final class CredentialFindings {
         }
     }
 
-    /** The earliest expiry first. */
+    /** Returns the faults of one kind, with the earliest expiry first. */
     private static List<TroubleRow> ofKind(final List<TroubleRow> troubles, final TroubleKind kind) {
         return troubles.stream()
                 .filter(trouble -> trouble.kind() == kind)

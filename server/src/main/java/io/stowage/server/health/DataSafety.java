@@ -18,27 +18,30 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the spread reports of the extent managers show. Every statement about survival is made from this.
+ * The failures that the data survives, according to the extent managers' spread reports. All statements about failure
+ * tolerance derive from this.
  *
- * @param pools      each tier of each pool that has capacity or data.
- * @param unreported extent managers with data and without a current report; none below feature level 4.
- * @param stopLock   null: it is free.
+ * @param pools each tier of each pool that has capacity or data.
+ * @param unreported the extent managers that have data but no current report; empty below feature level 4.
+ * @param stopLock the stop lock, or null if it is free.
  */
 public record DataSafety(
         List<PoolSafety> pools,
         List<SpreadReporterRow> unreported,
         @Nullable StopLock stopLock) {
-    /** Of a cluster without chunks. */
+    /** The value for a cluster without chunks. */
     public static final DataSafety NONE = new DataSafety(List.of(), List.of(), null);
 
     private static final int NAMED_MAX = 5;
 
-    /** Reads the state. */
+    /** Queries the spread reports and the stop lock. */
     public static DataSafety of(final BlockingQueries state) {
         return of(state, state.headroom());
     }
 
-    /** The same for a caller that has read the headroom, which is costly. */
+    /**
+     * Queries the spread reports and the stop lock, reusing the caller's headroom rows, which are costly to compute.
+     */
     public static DataSafety of(final BlockingQueries state, final List<HeadroomRow> headroom) {
         final ClusterStatus status = state.status();
         final boolean isCounted = isCounted(state);
@@ -62,19 +65,24 @@ public record DataSafety(
                 isCounted ? state.safety().stopLock().orElse(null) : null);
     }
 
-    /** All extent managers; none below feature level 4, where none of them can report. */
+    /**
+     * Returns the spread report status of all extent managers; empty below feature level 4, which has no such reports.
+     */
     public static List<SpreadReporterRow> reporters(final BlockingQueries state) {
         return isCounted(state) ? state.safety().reporters() : List.of();
     }
 
-    /** Empty if that tier of the pool has neither capacity nor data. */
+    /** Returns the failure tolerance of a pool's tier; empty if that has neither capacity nor data. */
     public Optional<PoolSafety> pool(final int pool, final Tier tier) {
         return pools.stream()
                 .filter(each -> each.row().pool() == pool && each.row().tier() == tier)
                 .findFirst();
     }
 
-    /** Whether a current report counts an extent there that survives no failure. The engine then sets all {@code losable} figures to 0. */
+    /**
+     * Returns whether a current report shows an extent in this pool and tier that survives no failure. The engine then
+     * sets all {@code losable} figures to 0.
+     */
     public boolean isUnprotected(final HeadroomRow room) {
         return pool(room.pool(), room.tier()).filter(PoolSafety::isUnprotected).isPresent();
     }
@@ -107,7 +115,10 @@ public record DataSafety(
                 SpreadRow.Tiering.NONE);
     }
 
-    /** The list is empty if the last report arrived between two queries. */
+    /**
+     * Explains why the failure tolerance is unknown. The list is empty if the last missing report arrived between two
+     * queries.
+     */
     private static String whyUnknown(final List<SpreadReporterRow> unreported) {
         if (unreported.isEmpty()) {
             return "a report was outdated a moment ago";
@@ -122,7 +133,7 @@ public record DataSafety(
                         : "");
     }
 
-    /** Why the report of an extent manager is not current. */
+    /** Explains why an extent manager's report is not current. */
     static String why(final SpreadReporterRow em) {
         return switch (em.state()) {
             case UNRESPONSIVE -> "unresponsive";

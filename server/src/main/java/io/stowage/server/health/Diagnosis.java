@@ -25,15 +25,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong with a cluster, the worst first: the one place where findings are made. */
+/** The health findings of a cluster, most severe first. All checks of an {@link Observation} start here. */
 public record Diagnosis(List<Finding> findings) {
-    /** Of what a pool can take in all: there is time to add chunks. */
+    /** The share of its usable space at which a pool is nearly full, and there is still time to add chunks. */
     private static final double NEARLY_FULL = 0.85;
 
-    /** Some chunks are full by now, and wide extents find no place. */
+    /**
+     * The share of its usable space at which a pool is full. Some chunks are full by then, and wide extents cannot be
+     * placed.
+     */
     private static final double FULL = 0.95;
 
-    /** More than ticks, a busy server and the way there take. */
+    /** The clock skew to warn about. It exceeds what the tick interval, a busy server and network delay can explain. */
     private static final long CLOCKS_APART_MS = 10_000;
 
     public static Diagnosis of(final Observation seen) {
@@ -75,24 +78,24 @@ public record Diagnosis(List<Finding> findings) {
         return new Diagnosis(List.copyOf(findings));
     }
 
-    /** With what is wrong with the server's machine, which an overview of the cluster leaves out. */
+    /** Returns the cluster's findings plus those about the server's machine, which a cluster overview omits. */
     public static Diagnosis inFull(final Observation seen) {
         final List<Finding> findings = new ArrayList<>(of(seen).findings());
         DoorFindings.addMissingSecrets(findings, seen.troubles());
         return new Diagnosis(List.copyOf(findings));
     }
 
-    /** For people: findings with one cause are one item. */
+    /** Returns the findings grouped by root cause, for display. */
     public List<Problem> problems() {
         return Problem.of(findings);
     }
 
-    /** That of the worst finding. */
+    /** Returns the level of the most severe finding, or OK if there is none. */
     public Level level() {
         return findings.isEmpty() ? Level.OK : findings.getFirst().level();
     }
 
-    /** For programs: the level and all findings. */
+    /** Returns the overall level and all findings, for JSON output. */
     public Map<String, @Nullable Object> page() {
         final Map<String, @Nullable Object> page = new LinkedHashMap<>();
         page.put("health", level());
@@ -218,7 +221,7 @@ public record Diagnosis(List<Finding> findings) {
         }
         final long lostAtMs =
                 silent.stream().mapToLong(SilentChunk::lostAtMs).min().orElse(0);
-        // Servers of version 0.1 do not tell.
+        // Servers of version 0.1 do not report when a chunk will be declared lost.
         final boolean isTold = silent.getFirst().hold() != SilenceHold.NULL_VAL;
         findings.add(Finding.of(
                         code,
@@ -245,7 +248,7 @@ public record Diagnosis(List<Finding> findings) {
                 : SilenceHold.NONE;
     }
 
-    /** Of the chunk that is the first. */
+    /** Describes when a chunk will be declared lost. A time of 0 means that only an operator does so. */
     private static String when(final long lostAtMs, final long nowMs) {
         return lostAtMs == 0
                 ? "only by an operator"
@@ -276,13 +279,19 @@ public record Diagnosis(List<Finding> findings) {
         }
     }
 
-    /** A pool with the little that is said of it where it is the only one, and what it takes to end the finding; empty: not known. */
+    /**
+     * One pool's part in a space finding. {@code brief} is the summary if no other pool is affected, and {@code remedy}
+     * says what would clear the finding, or is empty if unknown.
+     */
     private record InBrief(Concern pool, String brief, String remedy) {
         static InBrief of(final HeadroomRow row, final String brief, final String detail) {
             return new InBrief(new Concern("pool", row.pool(), row.name() + ", " + row.tier(), detail), brief, "");
         }
 
-        /** What is usable grows about as the capacity does. */
+        /**
+         * Returns a copy whose remedy estimates the capacity to add or data to delete, assuming that usable space is
+         * proportional to capacity.
+         */
         InBrief needing(
                 final long usedBytes, final long usableBytes, final long capacityBytes, final String otherwise) {
             if (usableBytes == 0) {
@@ -352,7 +361,7 @@ public record Diagnosis(List<Finding> findings) {
         addScraps(full, nearlyFull, seen);
         addPools(findings, HealthCode.POOL_FULL, full, "are full");
         if (away > 0 && away == full.size()) {
-            // Who is told to free space in an outage deletes data for nothing.
+            // During an outage, advice to free space would make operators delete data needlessly.
             findings.add(
                     findings.removeLast()
                             .withHint(
@@ -362,7 +371,10 @@ public record Diagnosis(List<Finding> findings) {
         addPools(findings, HealthCode.REBUILD_IMPOSSIBLE, exposed, "could not rebuild all that may be lost");
     }
 
-    /** A pool whose free room is in pieces smaller than an extent is full, whatever their sum. Chunks that are too small have their own finding. */
+    /**
+     * Marks a pool as full if its free space, whatever the total, is in pieces too small for an extent. Chunks that are
+     * too small have their own finding.
+     */
     private static void addScraps(final List<InBrief> full, final List<InBrief> nearlyFull, final Observation seen) {
         for (final HeadroomRow row : seen.headroom()) {
             if (row.chunks() == 0 || !seen.takesNoExtent(row) || IdleFindings.hasTooSmall(seen, row.pool())) {

@@ -7,7 +7,10 @@ import io.stowage.codecs.Ailment;
 import java.util.Comparator;
 import java.util.List;
 
-/** Chunks with a poor disk or link, the worst first. Of one that is being removed, the operator knows. */
+/**
+ * Creates the findings for chunks with a degraded disk or link, worst first. Chunks that are already being removed are
+ * omitted.
+ */
 final class DiskFindings {
     private DiskFindings() {}
 

@@ -10,7 +10,7 @@ import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A chunk's disk in words, for {@code health}, {@code node show} and {@code chunk show}. */
+/** Describes the health of a chunk's disk, for {@code health}, {@code node show} and {@code chunk show}. */
 public final class DiskWords {
     private static final int ALL_PERCENT = 100;
     private static final int KELVIN_AT_0_CELSIUS = 273;
@@ -18,7 +18,10 @@ public final class DiskWords {
 
     private DiskWords() {}
 
-    /** As in {@code nvme3n1 on gamma: spare 4 %, replace it; 1.2 TiB lie there}; of a disk that is well, its figures. */
+    /**
+     * Returns a description that starts like {@code nvme3n1 on gamma: spare 4 %, replace it}. For a healthy disk, it
+     * lists the measurements.
+     */
     public static String of(final DiskRow disk, final Fleet fleet) {
         final ChunkRow chunk = fleet.find(disk.chunk());
         final String name = disk.name().isEmpty() ? "the disk" : disk.name().replaceAll("\\p{Cc}", "?");
@@ -31,7 +34,7 @@ public final class DiskWords {
                 + effect(disk);
     }
 
-    /** What to do about an ailment, with the command. */
+    /** Returns the advice for a degraded disk, including the command to run. */
     public static String advice(final DiskRow disk, final Fleet fleet) {
         final Concern chunk = Concern.of("chunk", disk.chunk(), fleet.chunkName(disk.chunk()));
         return Finding.of(DiskFindings.codeOf(disk.ailment()), "", List.of(chunk))

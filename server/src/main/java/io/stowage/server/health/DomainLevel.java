@@ -12,7 +12,7 @@ public enum DomainLevel {
     RACK,
     ZONE;
 
-    /** The extents of a pool by how many domains of this level they can lose. */
+    /** Returns a pool's extent counts, by how many failures at this level they survive. */
     public Survival of(final SpreadRow row) {
         return switch (this) {
             case CHUNK -> row.chunks();
@@ -23,7 +23,7 @@ public enum DomainLevel {
         };
     }
 
-    /** As in {@code rack}. */
+    /** Returns the level's name in lower case, such as {@code rack}. */
     public String noun() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Who is locked out, and who is not and should be. */
+/** Creates the findings for clients that are refused for their secret, and for servers that have no secrets. */
 final class DoorFindings {
     private DoorFindings() {}
 
@@ -36,7 +36,7 @@ final class DoorFindings {
                 role == Role.NULL_VAL
                         ? "client"
                         : role.name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                // Members speak with their number plus one.
+                // A member's sender ID is its member ID plus one.
                 role == Role.MEMBER ? trouble.subject() - 1 : trouble.subject(),
                 trouble.text().replaceAll("\\p{Cc}", "?"),
                 (trouble.reason() == Reason.CREDENTIALS_NEEDED ? "the server has no secret for it" : "wrong secret")

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a chunk must have to take a segment at all.
+ * The settings that determine whether a chunk is large enough to hold a segment.
  *
- * @param bytes      of an extent.
- * @param reservePpm share of a chunk that new data leaves free.
+ * @param bytes the extent size.
+ * @param reservePpm the share of each chunk that new data must leave free.
  */
 public record ExtentSize(long bytes, long reservePpm) {
     private static final long ALL_PPM = 1_000_000;
@@ -23,7 +23,7 @@ public record ExtentSize(long bytes, long reservePpm) {
                 values.getOrDefault(ConfigKey.EXTENT_BYTES, 0L), values.getOrDefault(ConfigKey.HEADROOM_NEW_PPM, 0L));
     }
 
-    /** Whether a chunk offers nothing, or a tier in which no extent would fit though it were empty. */
+    /** Returns whether a chunk has no capacity, or has a tier too small for one extent even when empty. */
     boolean exceeds(final long capacityBytes, final long performanceBytes) {
         return (capacityBytes | performanceBytes) == 0 || exceeds(capacityBytes) || exceeds(performanceBytes);
     }

@@ -14,15 +14,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How full a pool or a cluster is, counted against what can be used: at 100 % new data is refused. The one place for that figure.
+ * The utilisation of a pool or cluster relative to its usable space, so that new data is refused at 100 %. All displays
+ * of that figure use this record.
  *
- * @param usedBytes        allocated on chunks that are not lost.
- * @param usableBytes      that, and what new data may still take.
- * @param rawBytes         capacity of all chunks.
- * @param lostBytes        capacity of lost chunks.
- * @param maintenanceBytes free on nodes in maintenance.
- * @param outOfUseBytes    free on other chunks that take nothing new.
- * @param keptBytes        that new data leaves for a rebuild.
+ * @param usedBytes the space allocated on chunks that are not lost.
+ * @param usableBytes the used space plus the space available to new data.
+ * @param rawBytes the capacity of all chunks.
+ * @param lostBytes the capacity of lost chunks.
+ * @param maintenanceBytes the free space on nodes in maintenance.
+ * @param outOfUseBytes the free space on other chunks that accept no new data.
+ * @param keptBytes the rebuild headroom.
  */
 public record Fill(
         long usedBytes,
@@ -34,7 +35,10 @@ public record Fill(
         long keptBytes) {
     public static final Fill NONE = new Fill(0, 0, 0, 0, 0, 0, 0);
 
-    /** Of a tier of a pool; the fleet need only have the chunks that take nothing new. */
+    /**
+     * Computes the utilisation of one tier of a pool. The fleet only needs to contain the chunks that accept no new
+     * data.
+     */
     public static Fill of(final HeadroomRow row, final Fleet fleet) {
         final boolean isCapacity = row.tier() == Tier.CAPACITY;
         long used = row.allocatedBytes();
@@ -56,17 +60,17 @@ public record Fill(
                 outOfUse += Math.max(0, capacity - allocated);
             }
         }
-        // The row and the chunks are read one after the other.
+        // The row and the chunks come from separate queries, and may be inconsistent.
         used = Math.max(0, used);
         return new Fill(used, used + row.newBytes(), row.capacityBytes(), lost, maintenance, outOfUse, row.keptBytes());
     }
 
-    /** Of some tiers of some pools together. */
+    /** Computes the combined utilisation of the pool tiers that match a filter. */
     public static Fill of(final List<HeadroomRow> rows, final Fleet fleet, final Predicate<HeadroomRow> which) {
         return rows.stream().filter(which).map(row -> of(row, fleet)).reduce(NONE, Fill::plus);
     }
 
-    /** Whether its state lets it, however full it is. */
+    /** Returns whether a chunk's state allows new data, regardless of its free space. */
     public static boolean takesNewData(final ChunkRow chunk) {
         return chunk.adminState() == AdminState.IN_USE
                 && chunk.health() == Health.HEALTHY
@@ -84,27 +88,36 @@ public record Fill(
                 keptBytes + other.keptBytes);
     }
 
-    /** From 0 to 1. Where nothing is usable because of a loss, that is full. */
+    /**
+     * Returns the used share of the usable space, from 0 to 1. If nothing is usable, it is 1 with lost chunks and
+     * otherwise 0.
+     */
     public double share() {
         return usableBytes == 0 ? Long.signum(lostBytes) : (double) usedBytes / usableBytes;
     }
 
-    /** Whether more room is lost or out of use than all data takes. */
+    /** Returns whether more space is lost, in maintenance or out of use than is used by data. */
     public boolean isMostlyAway() {
         return lostBytes + maintenanceBytes + outOfUseBytes > usedBytes;
     }
 
-    /** The rest of the raw capacity: the reserve of each chunk, and free room that has no partners on other nodes or is less than an extent. */
+    /**
+     * Returns the rest of the raw capacity: each chunk's reserve, and free space that is smaller than an extent or
+     * lacks matching space on other nodes.
+     */
     public long reserveBytes() {
         return Math.max(0, rawBytes - usableBytes - lostBytes - maintenanceBytes - outOfUseBytes - keptBytes);
     }
 
-    /** As in {@code 198 of 205 GiB usable, 96.6 %; 320 GiB raw, of which 96 lost, 19 kept for a rebuild}. */
+    /**
+     * Returns a summary such as {@code 198 of 205 GiB usable, 96.6 %; 320 GiB raw, of which 96 lost, 19 kept for a
+     * rebuild}.
+     */
     public String text() {
         return usable() + "; " + raw();
     }
 
-    /** The first half of {@link #text()}. */
+    /** Returns the first part of {@link #text()}: the used and usable space. */
     public String usable() {
         final String usable = Figures.bytes(usableBytes);
         return usableBytes == 0
@@ -113,7 +126,7 @@ public record Fill(
                         + Figures.percent(usedBytes, usableBytes);
     }
 
-    /** The second half of {@link #text()}. */
+    /** Returns the second part of {@link #text()}: the breakdown of the raw capacity. */
     public String raw() {
         final Map<String, Long> parts = new LinkedHashMap<>();
         parts.put("lost", lostBytes);
@@ -131,12 +144,12 @@ public record Fill(
         return raw + " raw" + (parts.isEmpty() ? "" : ", of which " + (isOneUnit ? rest.replace(unit, "") : rest));
     }
 
-    /** With the blank before it. */
+    /** Returns the unit of a formatted size, including the leading space. */
     private static String unit(final String size) {
         return size.substring(size.indexOf(' '));
     }
 
-    /** For programs. */
+    /** Returns the fields for JSON output. */
     public Map<String, @Nullable Object> json() {
         final Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("usedBytes", usedBytes);

@@ -8,14 +8,14 @@ import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is wrong with a cluster.
+ * A problem that {@code stowage health} reports.
  *
- * @param code     what it is.
- * @param level    how bad it is.
- * @param summary  what is wrong here and now, in one line.
- * @param concerns whom it concerns; none: the cluster.
- * @param hint     what to do. CHUNK, NODE and EM in it become the one that it concerns, where there is just one.
- * @param cause    the code of the finding that fully explains this one; null: none does.
+ * @param code the kind of problem.
+ * @param level its severity.
+ * @param summary a one-line description of this occurrence.
+ * @param concerns the affected objects; empty for the cluster as a whole.
+ * @param hint what to do. The placeholders CHUNK, NODE and EM are filled in if exactly one such object is affected.
+ * @param cause the code of the finding that fully explains this one, or null.
  */
 public record Finding(
         HealthCode code,
@@ -24,7 +24,7 @@ public record Finding(
         List<Concern> concerns,
         String hint,
         @Nullable HealthCode cause) {
-    /** Keeps a copy. */
+    /** Copies the list, and fills in the hint's placeholders. */
     public Finding {
         concerns = List.copyOf(concerns);
         hint = named(hint, "CHUNK", only(concerns, "chunk", chunk -> Integer.toUnsignedString(chunk.id())));
@@ -32,7 +32,7 @@ public record Finding(
         hint = named(hint, "EM", only(concerns, "extent manager", em -> Integer.toUnsignedString(em.id())));
     }
 
-    /** Without a cause. */
+    /** Creates a finding without a cause. */
     public Finding(
             final HealthCode code,
             final Level level,
@@ -42,12 +42,15 @@ public record Finding(
         this(code, level, summary, concerns, hint, null);
     }
 
-    /** With the hint of its code. */
+    /** Creates a finding with its code's default hint. */
     public Finding(final HealthCode code, final Level level, final String summary, final List<Concern> concerns) {
         this(code, level, summary, concerns, code.hint());
     }
 
-    /** People copy commands: a name that a shell would read otherwise, or the command as an option or a number, gives way to the id. */
+    /**
+     * Returns the name to use in a suggested command, or the ID if the name needs shell quoting or looks like an option
+     * or a number.
+     */
     static String inCommand(final String name, final int id) {
         return name.matches("[A-Za-z_][\\w.:-]*|\\d+(\\.\\d+){3}|[0-9a-f]*:[0-9a-f:.]+")
                 ? name
@@ -68,7 +71,7 @@ public record Finding(
                 : hint;
     }
 
-    /** Where the next step depends on more than the code. */
+    /** Returns a copy with a more specific hint. */
     Finding withHint(final String other) {
         return new Finding(code, level, summary, concerns, other, cause);
     }
@@ -77,22 +80,25 @@ public record Finding(
         return new Finding(code, level, summary, concerns, hint, other);
     }
 
-    /** Where the hint speaks of another kind than the finding concerns: the node of its chunks, for one. */
+    /**
+     * Returns a copy with a placeholder in the hint filled in, if there is exactly one name. This is for objects that
+     * the finding does not list, such as the node of its chunks.
+     */
     Finding naming(final String word, final List<String> names) {
         return withHint(named(hint, word, names));
     }
 
-    /** Of a code that has one level. */
+    /** Creates a finding with its code's default hint and lowest level. */
     public static Finding of(final HealthCode code, final String summary, final List<Concern> concerns) {
         return new Finding(code, code.levels().getFirst(), summary, concerns);
     }
 
-    /** As in {@code CHUNK_LOST: 2 chunks are lost}. */
+    /** Returns the code and summary, such as {@code CHUNK_LOST: 2 chunks lost}. */
     public String text() {
         return code + ": " + summary;
     }
 
-    /** For programs, with what helps. */
+    /** Returns the fields for JSON output. */
     Map<String, Object> json() {
         final Map<String, Object> json = new LinkedHashMap<>();
         json.put("code", code);

@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The chunks, nodes and pools of a cluster, and what people call them. */
+/** The chunks, nodes and pools of a cluster, with lookup by ID and display names. */
 public final class Fleet {
-    /** Of a cluster of which nobody has asked. */
+    /** The placeholder for lists that have not been queried. */
     public static final Fleet NONE = new Fleet(List.of(), List.of(), List.of());
 
     private final List<ChunkRow> chunks;
@@ -32,7 +32,7 @@ public final class Fleet {
     }
 
     public static Fleet of(final BlockingQueries state) {
-        // Chunks first: whatever one of them names is there by then.
+        // Query the chunks first, so that the later queries include their nodes and pools.
         return new Fleet(state.chunks(), state.nodes(), state.pools());
     }
 
@@ -60,19 +60,19 @@ public final class Fleet {
         return chunkById.get(chunk);
     }
 
-    /** Node of a chunk; 0: not known. */
+    /** Returns the ID of a chunk's node, or 0 if the chunk is unknown. */
     public int nodeOf(final int chunk) {
         final ChunkRow row = chunkById.get(chunk);
         return row == null ? 0 : row.node();
     }
 
-    /** Pool of a chunk; 0: not known. */
+    /** Returns the ID of a chunk's pool, or 0 if the chunk is unknown. */
     public int poolOf(final int chunk) {
         final ChunkRow row = chunkById.get(chunk);
         return row == null ? 0 : row.pool();
     }
 
-    /** As in {@code n3}; its address where it has no name. */
+    /** Returns a node's name, such as {@code n3}, or its data IP if it has no name. */
     public String nodeName(final int id) {
         final NodeRow node = nodeById.get(id);
         if (node == null) {
@@ -86,13 +86,13 @@ public final class Fleet {
         return pool == null ? "pool " + id : pool.name();
     }
 
-    /** As in {@code n3:10201}; empty where it is not known. */
+    /** Returns a chunk's node name and port, such as {@code n3:10201}, or an empty string if the chunk is unknown. */
     public String chunkName(final int id) {
         final ChunkRow chunk = chunkById.get(id);
         return chunk == null ? "" : name(chunk);
     }
 
-    /** As in {@code n3:10201}. */
+    /** Returns a chunk's node name and port, such as {@code n3:10201}. */
     public String name(final ChunkRow chunk) {
         return Figures.address(nodeName(chunk.node()), chunk.port());
     }

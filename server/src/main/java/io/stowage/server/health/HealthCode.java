@@ -3,257 +3,209 @@ package io.stowage.server.health;
 import java.util.List;
 
 /**
- * What can be wrong with a cluster. Scripts and alerts rely on the names: none may change its name or its meaning, and none may go. The table of
- * {@code docs/reference/health.md} is made of them.
+ * The codes of health findings. Scripts and alerts rely on them, so none may be renamed, removed or given another
+ * meaning. The table in {@code docs/reference/health.md} is generated from them.
  */
 public enum HealthCode {
-    /** Only a client can find it. */
+    /** Raised only by clients. */
     NO_ANSWER(
             "The server does not respond, or the cluster does not although a majority of its members is running. Nothing else is known.",
             "check that the server is running, that this machine can reach it, and that members can reach each other; a busy server needs a longer --timeout",
             Level.ERROR),
-    /** Members do not answer. */
     MEMBER_SILENT(
             "A cluster member does not respond. Error: no majority responds, and the cluster is unavailable.",
             "start the members that are down, and check that this machine can reach all members; 'stowage cluster status' lists them. If a majority is permanently lost, 'stowage cluster restore'",
             Level.WARN,
             Level.ERROR),
-    /** No room for the log. */
     SERVER_DISK_FULL(
             "The disk of the server, or of any member, has less than `journal.min-free-bytes` free. A standalone server refuses all commands and loses nothing; a member stops when its disk is full.",
             "free space on that disk, but delete nothing in the data directory: a standalone server resumes automatically. In a cluster, check the disks of all members, and restart those whose journal has stopped",
             Level.ERROR),
-    /** Flushes take long. */
     MEMBER_DISK_SLOW(
             "Flushes on a member's disk have taken 250 ms or more, or have failed, for about 6 s. Commands wait for that disk while the member leads or is needed for a majority.",
             "check that disk for errors, throttling and other load; 'stowage cluster status' shows the flush latency of each member",
             Level.WARN),
-    /** A member does not keep up. */
     MEMBER_LAGGING(
             "A running member has not applied log entries that another member applied 30 s ago. A failover may have to wait until it has caught up.",
             "wait if it has just started; otherwise check its log, disk and network. 'stowage cluster status' shows the lag",
             Level.WARN),
-    /** After a power cut without forced writes. */
     ENTRIES_MAY_BE_LOST(
             "A majority of the members may have lost log entries in a power cut, and the cluster restarted from the most complete log. Shown for 24 hours.",
             "repeat the changes made shortly before the power cut, and set journal.sync = batch on all members. To dismiss this warning, delete the file entries-may-be-lost in these members' data directories",
             Level.WARN),
-    /** The log's time is not this machine's. */
     CLOCKS_DIFFER(
             "The clocks of the cluster and of this machine differ by more than 10 s.",
             "check that NTP is running on this machine and on the servers",
             Level.WARN),
-    /** Clients that are locked out. */
     SECRET_REFUSED(
             "Clients failed authentication in the last hour and have not connected since. Covers the current leader since its start; names and addresses are unverified.",
             "give each client the secrets file for its role, and restart it; block unknown clients in the firewall",
             Level.WARN),
 
-    /** Open to other users. */
     NO_SECRETS(
             "The server has no secrets, and its machine has several user accounts (`server.accounts-file`): each of them can act in any role. Not shown by `status` and `top`.",
             "run 'stowage init --add-secrets' as the server's user, with its --dir; your own programs then need their secrets file",
             Level.WARN),
 
-    /** Clients over TLS are about to be locked out. */
     CERTIFICATE_ENDS(
             "The [TLS](../operating/tls.md) certificate of the server or of any member expires within ten days, or has expired.",
             "replace the files named by tls.certificate and tls.key on each member; no restart is needed",
             Level.WARN),
 
-    /** TLS clients would reject a member. */
     CERTIFICATE_NAME_MISMATCH(
             "A member's TLS certificate is not valid for its host in `cluster.members`, or for `tls.member-name` if that is set. Clients that use this name cannot connect while the member leads.",
             "install a certificate that includes the name; no restart is needed. If clients reach the member by another name, set tls.member-name to that name",
             Level.WARN),
 
-    /** All certificates of a CA are about to become invalid. */
     CA_EXPIRES(
             "A CA expires within ten days, or has expired: one in `tls.client-ca`, or the one in the data directory's `ca.crt` that issued the server's certificate.",
             "rotate the CA as docs/operating/tls.md describes, and remove the old one from the files",
             Level.WARN),
 
-    /** Old certificates or secrets are still in use. */
     RELOAD_FAILED(
             "The TLS files or the secrets file of the server or of a member have changed, and cannot be loaded. The previous contents remain in use, and a restart may fail.",
             "find the cause in that server's log, and repair the file or its permissions; it is retried every second",
             Level.WARN),
 
-    /** An empty cluster. */
     NO_CHUNKS("No chunk is registered yet.", "start 'stowage agent' on the storage nodes", Level.WARN),
-    /** An extent manager runs, and what it says is not taken. */
     REPORT_REFUSED(
             "The space reports of running extent managers are refused, so their usage is counted incorrectly. Error: nothing is placed until the reports are accepted.",
             "start the daemon of the unknown chunk; if it is permanently gone, 'stowage chunk register ADDRESS:PORT --id CHUNK'. Do not remove the extent manager",
             Level.WARN,
             Level.ERROR),
-    /** After a start afresh. */
     REPORTS_AWAITED(
             "The server started with an empty state, and nothing is placed until all extent managers have reported.",
             "start those that are not running. Use 'stowage em remove EM' only for one that is permanently gone: its segments are no longer counted",
             Level.ERROR),
-    /** After a start from a backup or copy. */
     STATE_RESTORED(
             "The state was restored from a backup or copy, and since then some extent managers have not reported, or some chunks that are not LOST have sent no keepalive. Data stored after the backup is not counted yet. Allocations and rebuilds wait for the reports for at most RESTORE_WAIT_MS; after that, its space may be granted twice.",
             "wait a minute: running clients report automatically. Start the others, including those that joined after the backup, and check that they have this server's address and secrets. Repeat later changes to settings, pools and nodes; remove only what was removed after the backup, with 'stowage chunk remove CHUNK --wait' or 'stowage em remove EM'",
             Level.WARN),
-    /** Nothing can be placed. */
     NO_CHUNK_USABLE(
             "No chunk accepts new data: none is healthy, in use and not isolated.",
             "'stowage chunk list' shows the state of each",
             Level.ERROR),
-    /** Daemons without their disks. */
     DISK_GONE(
             "Storage daemons cannot find their disks. The segments there count as missing immediately, unless the node is in maintenance.",
             "bring the disk back, or mount an empty one in its place, which becomes a new chunk; then 'stowage chunk replace CHUNK' removes the old one",
             Level.WARN),
-    /** Two disks of one identity. */
     CHUNK_DUPLICATE(
             "A disk is refused because it has the id of a chunk that is running at another address.",
             "stop the daemon of the copied disk, and wipe that disk; a disk that was just moved is accepted once its old address times out",
             Level.WARN),
-    /** Lost chunks. */
     CHUNK_LOST(
             "Chunks were unresponsive for too long, or their disks are gone. Their segments count as missing and are rebuilt elsewhere.",
             "'stowage recover status' shows the progress; then 'stowage chunk replace CHUNK', or 'stowage chunk remove CHUNK --wait'",
             Level.WARN),
-    /** Silent chunks. */
     CHUNK_SILENT(
             "Chunks are unresponsive, and are declared lost after `RECOVER_DELAY_MS`.",
             "start their daemons, and check the network of their nodes",
             Level.WARN),
-    /** Many silent chunks. */
     MASS_FAILURE(
             "So many chunks are unresponsive at once that the network or power may have failed. They are declared lost later than usual.",
             "check network and power; if the chunks are permanently gone, 'stowage chunk declare-lost CHUNK'",
             Level.WARN),
-    /** Silent chunks of nodes in maintenance. */
     MAINTENANCE(
             "Chunks are unresponsive while their node is in maintenance. They are not declared lost until it ends.",
             "wait for the node, or start its daemons; once they have reconnected, 'stowage node maintenance NODE off'",
             Level.WARN),
-    /** Maintenance that may have been forgotten. */
     NODE_MAINTENANCE(
             "Nodes are in maintenance while their chunks are responsive. They receive no new data.",
             "when the work is done, 'stowage node maintenance NODE off'",
             Level.WARN),
-    /** The setting of a single machine has outlived it. */
     MIN_SPREAD_CHUNK(
             "The cluster has several nodes, and `MIN_SPREAD` is `CHUNK`, as `stowage up` sets it: the segments of an extent may share a node, whose failure then takes them all.",
             "'stowage config set MIN_SPREAD NODE', once there are as many nodes as an extent has segments; with fewer, new extents are refused. The setting moves no existing data",
             Level.WARN),
-    /** Chunks without a first keepalive. */
     CHUNK_UNHEARD(
             "Chunks are registered but have not sent a keepalive yet. They receive no data.",
             "wait if the daemon is starting; otherwise start it, and check its log",
             Level.WARN),
-    /** Chunks below the size of an extent. */
     CHUNK_TOO_SMALL(
             "These chunks are too small for an extent of `EXTENT_BYTES`, even when empty. Error: their pool accepts no new data.",
             "give them larger disks, or make extents smaller with 'stowage config set EXTENT_BYTES SIZE'",
             Level.WARN,
             Level.ERROR),
-    /** Removals under way. */
     CHUNK_REMOVING(
             "Chunks are being removed, and extent managers are moving their segments off.",
             "wait, and keep their daemons running; 'stowage rebalance status' shows the progress",
             Level.WARN),
-    /** Removals that stand still. */
     REMOVAL_STUCK(
             "Chunks are being removed, but an extent manager with data there is unresponsive or is not copying, or nothing has moved for five minutes.",
             "start the extent manager if it is unresponsive; otherwise check its log. Add chunks if there is no free space elsewhere, or allow the pool's other tier in the extents' policies; 'stowage chunk cancel-removal CHUNK' keeps the chunk",
             Level.WARN),
-    /** Removals that wait for the operator. */
     CHUNK_EMPTIED(
             "Chunks that are being removed are now empty.",
             "'stowage chunk complete-removal CHUNK', or repeat the command that started the replacement or removal; then the disk can be pulled. Remove a drained node with 'stowage node remove'",
             Level.WARN),
-    /** Chunks that complain. */
     CHUNK_FAULTY(
             "Chunks report an error in their disk or daemon.",
             "check the storage daemon's log and the disk; 'stowage chunk replace CHUNK' if the disk is failing",
             Level.WARN),
-    /** Disks that say that they fail. */
     DISK_FAILING(
             "Disks have I/O errors, or SMART predicts their failure. Their chunks receive new data only as a last resort, and balance moves off as much as fits elsewhere.",
             "'stowage chunk replace CHUNK'",
             Level.WARN),
-    /** Disks that are slow beside their like. */
     DISK_SLOW(
             "Reads take at least four times as long as on equally busy disks of the same model. These disks receive less new data; one that stays very slow is emptied.",
             "check the cable, the controller and the kernel log; the score recovers automatically. Otherwise 'stowage chunk replace CHUNK'",
             Level.WARN),
-    /** Disks that may fail. */
     DISK_DOUBTFUL(
             "Disks have new media errors, a temperature out of range, or have used up their rated endurance. Placement counts half of their capacity.",
             "cool the disk if it is hot; otherwise get a spare, and run 'stowage chunk replace CHUNK'",
             Level.WARN),
-    /** Links that have fallen. */
     LINK_SLOW(
             "Network links run at less than half of their best observed speed. The chunks of these nodes receive less new data.",
             "check the NIC, cable and switch port; 'stowage probe' on the node shows the link. If the lower speed is intended, restart the agent",
             Level.WARN),
-    /** Chunks with a poor network. */
     CHUNK_ISOLATED(
             "Chunks receive no new data because their network is degraded or an operator isolated them.",
             "'stowage chunk peers CHUNK' shows the paths; 'stowage chunk isolate CHUNK off' ends the isolation",
             Level.WARN),
-    /** Segments to rebuild. */
     SEGMENT_MISSING(
             "Segments need to be rebuilt: those that extent managers report missing, and all segments on LOST chunks.",
             "'stowage recover status' shows the time left",
             Level.WARN),
-    /** Extent managers that are away. */
     EM_SILENT(
             "Extent managers that hold space or slots have been unresponsive for `EM_SESSION_TIMEOUT_MS`. Not raised for one that has only reserved and never reported, such as that of `stowage alloc`.",
             "start it; only if it and its volumes are permanently gone, 'stowage em remove EM': its segments are no longer counted",
             Level.WARN),
-    /** Segments that cannot be rebuilt. */
     RECOVERY_STUCK(
             "None of the missing segments can be rebuilt now: all wait for space, a separate domain or a chunk to read from.",
             "add chunks, bring back the unresponsive ones, or allow the pool's other tier in the extents' policies; 'stowage em slots' shows which extent managers are waiting",
             Level.WARN),
-    /** Segments without enough sources. */
     DATA_LOST(
             "Extents have too few segments left to be rebuilt: no replica, or fewer than k shards, on chunks that are not LOST.",
             "bring back the LOST chunks with their disks, and remove none of them; else restore the volumes from a backup. The extent manager knows which ones",
             Level.ERROR),
-    /** Extents that cannot be read now. */
     DATA_UNREADABLE(
             "Extent managers report extents with too few segments that are current and reachable. The data returns with its chunks.",
             "bring back the chunks that are unresponsive or LOST, and remove none of them; 'stowage chunk list' shows them",
             Level.ERROR),
-    /** Extents that a move would spread better. */
     SPREAD_POOR(
             "Extents have more segments in one zone, rack, brick or node than the topology requires, so they may survive fewer failures than they could. The finding says whether the [repair](../concepts/balance.md#spread-repair) runs.",
             "wait while it is repaired; refused moves need capacity in another failure domain. 'stowage rebalance status' shows the progress",
             Level.WARN),
-    /** Spread reports that are overdue. */
     SPREAD_UNKNOWN(
             "An extent manager with data is unresponsive, or its spread report is outdated, so [what the data survives](../concepts/safety.md) is not known. Not raised for one that never reports spread.",
             "wait a few seconds after a change of the topology or of a chunk's state; otherwise start the extent manager, or read its log. 'stowage em list' shows the reports",
             Level.WARN),
-    /** Sinks that find no space. */
     SINK_BLOCKED(
             "Extents are due to [sink](../concepts/tiers.md), and their reservations in the pool's CAPACITY tier are refused. The PERFORMANCE tier fills up.",
             "add CAPACITY disks to the pool, on enough nodes for the extents' replicas or shards, or free space there",
             Level.WARN),
-    /** Pins that find no space. */
     PIN_BLOCKED(
             "Extents of [pinned](../concepts/tiers.md) volumes get no PRIORITIZED space in the pool's PERFORMANCE tier.",
             "unpin a volume, raise PRIORITIZED_SHARE_PPM, or add PERFORMANCE disks; bring back chunks that are unresponsive or in maintenance",
             Level.WARN),
-    /** Replicas that cannot follow their volumes. */
     LOCALITY_BLOCKED(
             "Extents have no replica on the node where their volume is attached, and no [locality move](../concepts/balance.md#locality) is granted. Their reads cross the network.",
             "add disks to the nodes of these volumes, or attach some volumes elsewhere: a node takes local replicas only up to LOCALITY_LOAD_PPM, and only where the spread is kept",
             Level.WARN),
-    /** The last segments are not on their disks. */
     SEGMENTS_GONE(
             "Segments on responsive chunks are missing or stale, and too few others are left to rebuild them.",
             "check that the right disks are mounted; otherwise restore the volumes from a backup",
             Level.ERROR),
-    /** Repairs that get nowhere. */
     COPIES_FAILING(
             "An extent manager's rebuilds, moves or conversions fail repeatedly, from every source.",
             "check its log, whether it can reach the daemons, and whether their disks can be read and written",
@@ -268,70 +220,57 @@ public enum HealthCode {
             "An extent manager cannot apply the [policies](../coding/policies.md) of some extents: the feature level is below 4, its daemons cannot convert extents, the space is refused, or a conversion would lower the spread.",
             "remove the obstacle that the finding names, or change the policies",
             Level.WARN),
-    /** Segments that wait to be renewed. */
     SEGMENTS_STALE(
             "Segments have missed writes, or are missing from their disks. Their extent manager rewrites them in place.",
             "wait if their number is falling; otherwise bring their chunks back and end their maintenance, or abandon them with 'stowage chunk declare-lost'",
             Level.WARN),
-    /** Segments that nobody knows. */
     SEGMENTS_UNKNOWN(
             "Disks hold segments that are not in their extent manager's table: written under another chunk id, or newer than the table. They are not deleted.",
             "if the table was restored, look for a newer one; if the disk got a new id, see docs/operating/backup.md; once nothing is missing, delete them by hand",
             Level.WARN),
-    /** Poor nodes that are needed. */
     NODE_POOR(
             "Nodes have a degraded network but still receive new data. Without them, extents would be refused or less spread, or more than half of a rack would be isolated.",
             "check their NICs and cables; 'stowage chunk peers CHUNK' shows the paths",
             Level.WARN),
-    /** A poor network between the nodes. */
     NETWORK_POOR(
             "More nodes have a degraded network than may be isolated, which points to the network between them.",
             "check the switches; 'stowage chunk peers CHUNK' shows the paths of a node",
             Level.WARN),
-    /** A poor uplink. */
     UPLINK_POOR(
             "The network works within some racks, but other racks can barely reach them.",
             "check the uplinks of these racks",
             Level.WARN),
-    /** The licence expires soon. */
     LICENCE_EXPIRING(
             "The licence expires within 30 days.",
             "renew it in the service manager, or run 'stowage licence set --expires DATE'",
             Level.WARN),
 
-    /** The licence has expired. */
     LICENCE_EXPIRED(
             "The licence has expired. New data, nodes and chunks are refused; rebuilds and moves continue.",
             "renew it in the service manager, or run 'stowage licence set --expires DATE'",
             Level.ERROR),
 
-    /** A limit of the licence is near. */
     LICENCE_NEARLY_FULL(
             "At least 90 % of the licensed nodes, chunks or raw capacity are in use.",
             "extend the licence before you add hardware; 'stowage licence show' lists its limits", Level.WARN),
 
-    /** A limit of the licence is reached. */
     LICENCE_FULL(
             "All licensed nodes, chunks or raw capacity are in use, or chunks report capacity that the licence does not cover. Further hardware is refused or stays unused, even as a replacement.",
             "extend the licence in the service manager or with 'stowage licence set', or remove nodes and chunks that are no longer needed",
             Level.WARN),
 
-    /** Little room. */
     POOL_NEARLY_FULL(
             "A tier of a pool is 85 % full, measured against its usable space or, if it holds thin data, its thin limits.",
             "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows the effect of more disks. New nodes are fully usable only once 'stowage rebalance status' shows the pool as even",
             Level.WARN),
-    /** No room. */
     POOL_FULL(
             "A tier of a pool is 95 % full, measured against its usable space or, if it holds thin data, its thin limits. New data is refused, or will be soon.",
             "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows the effect of more disks. New nodes are fully usable only once 'stowage rebalance status' shows the pool as even",
             Level.ERROR),
-    /** Uneven pools that stay so. */
     BALANCE_STUCK(
             "The chunks of a pool are unevenly full, and balance has moved nothing for minutes or cannot run. Not raised while it is paused, outside its window, or waiting for rebuilds, spread repair or a stable topology.",
             "'stowage rebalance status' shows the cause and the fix; 'stowage rebalance pause' if the imbalance is acceptable",
             Level.WARN),
-    /** Too little free space for a rebuild. */
     REBUILD_IMPOSSIBLE(
             "If another chunk, or the domain that `REBUILD_HEADROOM` names, were lost, it could not be fully rebuilt. Not raised for a pool with no more nodes than an extent has segments, which can never rebuild.",
             "add chunks on other nodes, or free space; 'stowage status' shows what can be rebuilt",
@@ -353,17 +292,17 @@ public enum HealthCode {
         this.worst = worst;
     }
 
-    /** What is wrong wherever it is found, in sentences. */
+    /** Returns the general description of the problem, as printed in the manual. */
     public String meaning() {
         return meaning;
     }
 
-    /** What to do, with the command that helps. */
+    /** Returns the default advice, including any command to run. */
     public String hint() {
         return hint;
     }
 
-    /** How bad it is; several where that depends. */
+    /** Returns the severity levels that findings with this code can have, lowest first. */
     public List<Level> levels() {
         return level == worst ? List.of(level) : List.of(level, worst);
     }

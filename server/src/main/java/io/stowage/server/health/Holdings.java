@@ -13,16 +13,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What the server counts on chunks that are LOST or REMOVING, whether or not an extent manager speaks of it.
+ * The data on LOST or REMOVING chunks according to the server's accounting, whether or not an extent manager reports it
+ * missing.
  *
- * @param ems    none where the server is too old to tell whose it is.
- * @param chunks those that are not empty, by id.
+ * @param ems the totals of each extent manager; empty if the server is too old to report them.
+ * @param chunks the contents of those chunks that are not empty, by ID.
  */
 public record Holdings(List<HoldingRow> ems, Map<Integer, Contents> chunks) {
-    /** Of a cluster that holds nothing. */
+    /** The value when no lost or draining chunk holds anything. */
     public static final Holdings NONE = new Holdings(List.of(), Map.of());
 
-    /** What is on a chunk, in both tiers. */
+    /** The segments and reserved space on a chunk, summed over both tiers. */
     public record Contents(long segments, long reservedBytes) {
         static final Contents EMPTY = new Contents(0, 0);
 

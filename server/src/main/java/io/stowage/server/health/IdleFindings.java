@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Chunks that have not failed, and still take nothing. */
+/**
+ * Creates the findings for chunks that have not failed but accept no data: initialising, in maintenance, or too small.
+ */
 final class IdleFindings {
     private IdleFindings() {}
 
@@ -30,7 +32,7 @@ final class IdleFindings {
         }
     }
 
-    /** Silent chunks in maintenance have a finding of their own. */
+    /** Adds the finding for running nodes in maintenance. Unresponsive chunks in maintenance have their own finding. */
     private static void addMaintenance(final List<Finding> findings, final Fleet fleet) {
         final Set<Integer> running = fleet.chunks(chunk -> chunk.health() != Health.DISCONNECTED).stream()
                 .map(ChunkRow::node)
@@ -78,7 +80,7 @@ final class IdleFindings {
                         && seen.extent().exceeds(chunk.capacityBytes(), chunk.performanceBytes()));
     }
 
-    /** A pool without any capacity has no row. */
+    /** Returns whether a tier of the pool accepts no extent, or the pool has no capacity and thus no headroom row. */
     private static boolean takesNothing(final Observation seen, final int pool) {
         final List<HeadroomRow> tiers =
                 seen.headroom().stream().filter(row -> row.pool() == pool).toList();

@@ -13,16 +13,25 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Chunks that are lost or being removed: what is left on them, who must move it, and the next step. */
+/**
+ * Creates the findings for chunks that are lost or being removed: what is left on them, which extent manager must move
+ * it, and the next step.
+ */
 final class LeavingFindings {
-    /** Extent managers report each minute, and a large segment takes some to copy. */
+    /**
+     * The time without progress after which a drain is stalled. Extent managers report once a minute, and a large
+     * segment takes minutes to copy.
+     */
     private static final long STALLED_MS = 300_000;
 
     private final Observation seen;
     private final Holdings holdings;
     private final Blockers blockers;
 
-    /** While reports are outstanding, a chunk on which nothing is counted may hold anything. */
+    /**
+     * Whether the space accounting is complete. While reports are missing or refused, a chunk that appears empty may
+     * hold data.
+     */
     private final boolean isAllCounted;
 
     private LeavingFindings(final Observation seen) {
@@ -93,13 +102,16 @@ final class LeavingFindings {
                         + "' releases all its reservations";
     }
 
-    /** The step after the rebuild: for the whole node, where the lost chunks are all of one. */
+    /**
+     * Returns the advice for lost chunks whose data has been rebuilt. If they are all the chunks of one node, it refers
+     * to that node.
+     */
     private String farewell(final List<ChunkRow> lost) {
         if (lost.stream().allMatch(chunk -> chunk.adminState() == AdminState.REMOVING)) {
             return HealthCode.CHUNK_EMPTIED.hint();
         }
         final @Nullable NodeRow node = seen.fleet().node(lost.getFirst().node());
-        // A daemon that tells of its disk shows that its node runs.
+        // A daemon that reports its disk as gone proves that the node is running.
         final boolean isDiskGone = seen.troubles().stream()
                 .anyMatch(trouble -> trouble.kind() == TroubleKind.DISK_GONE
                         && lost.stream().anyMatch(chunk -> chunk.chunk() == trouble.subject()));
@@ -114,7 +126,10 @@ final class LeavingFindings {
         return "'stowage chunk replace CHUNK' if a new disk takes its place, 'stowage chunk remove CHUNK --wait' if none does";
     }
 
-    /** Those that are lost too are rebuilt, not emptied. */
+    /**
+     * Adds the finding for drains in progress or stuck. Lost chunks are omitted, because they are rebuilt rather than
+     * drained.
+     */
     private void addRemoving(final List<Finding> findings) {
         final List<ChunkRow> chunks = seen.fleet()
                 .chunks(chunk ->
@@ -154,7 +169,7 @@ final class LeavingFindings {
                 .withHint(hasSegments ? remedy(idle) : reservationHint()));
     }
 
-    /** Empty: it is at work, as far as the server can tell. */
+    /** Returns why an extent manager is not moving its data, or an empty string if it appears to be working. */
     private String whyIdle(final HoldingRow em, final boolean hasSegments, final boolean isStalled) {
         if (!em.hasReported()) {
             return "has never reported";
@@ -169,7 +184,7 @@ final class LeavingFindings {
         return blocker.map(Blocker::detail).orElse(copies ? "is copying, but reports no progress" : "is not copying");
     }
 
-    /** Of the gravest cause. */
+    /** Returns the advice for the most serious cause among the idle extent managers. */
     private String remedy(final List<Concern> idle) {
         return idle.stream()
                 .flatMap(em -> blockers.find(em.id(), true).stream())

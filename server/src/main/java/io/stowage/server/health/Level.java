@@ -2,10 +2,10 @@ package io.stowage.server.health;
 
 import java.util.Locale;
 
-/** How well a cluster is. */
+/** The severity of a finding, or the overall health of a cluster. */
 public enum Level {
     OK,
-    /** It serves, but with less protection or room than it should have. */
+    /** The cluster works, but needs attention, for example because redundancy or free space is low. */
     WARN,
     /** Requests are refused now, or will be soon. */
     ERROR;

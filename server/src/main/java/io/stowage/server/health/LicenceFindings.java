@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** A licence that expires or fills up. */
+/** Creates the findings for a licence that is expiring or near its limits. */
 public final class LicenceFindings {
     private static final long NOTICE_MS = TimeUnit.DAYS.toMillis(30);
     private static final double NEARLY_FULL = 0.9;
@@ -32,7 +32,7 @@ public final class LicenceFindings {
         addLimits(findings, seen);
     }
 
-    /** As in {@code expires in 3 d 4 h (2027-12-31T23:59:59Z)}. */
+    /** Describes a licence's expiry, such as {@code expires in 3 d 4 h (2027-12-31T23:59:59Z)}. */
     public static String expiry(final Licence licence, final long nowMs) {
         if (licence.expiryMs() == 0) {
             return "never expires";
@@ -63,7 +63,7 @@ public final class LicenceFindings {
                 .forEach(summary -> findings.add(Finding.of(HealthCode.LICENCE_NEARLY_FULL, summary, List.of())));
     }
 
-    /** One clause, or none if no limit matches. */
+    /** Returns one phrase that lists the usage of the matching limits, or an empty list if none matches. */
     private static List<String> inUse(final Observation seen, final Predicate<LicenceLimit> which) {
         final String limits = LicenceLimit.of(seen.licence()).stream()
                 .filter(which)

@@ -12,7 +12,7 @@ import java.util.List;
 public record LicenceLimit(String resource, long used, long limit) {
     private static final String CAPACITY = "capacity";
 
-    /** All three, whether they are limited or not. */
+    /** Returns the usage of nodes, chunks and capacity, including resources without a limit. */
     public static List<LicenceLimit> of(final Licence licence) {
         return List.of(
                 new LicenceLimit("nodes", licence.nodes(), licence.maxNodes()),
@@ -20,7 +20,7 @@ public record LicenceLimit(String resource, long used, long limit) {
                 new LicenceLimit(CAPACITY, licence.usedRawBytes(), licence.maxRawBytes()));
     }
 
-    /** The share in use; 0 without a limit. */
+    /** Returns the used share of the limit, or 0 if there is no limit. */
     public double share() {
         return limit == 0 ? 0 : (double) used / limit;
     }
@@ -29,12 +29,12 @@ public record LicenceLimit(String resource, long used, long limit) {
         return limit != 0 && used >= limit;
     }
 
-    /** As in {@code 3 of 4 nodes} or {@code 3 TiB of 4 TiB raw capacity}. */
+    /** Describes the usage, such as {@code 3 of 4 nodes} or {@code 3 TiB of 4 TiB raw capacity}. */
     public String text() {
         return amount(used) + " of " + amount(limit) + (resource.equals(CAPACITY) ? " raw " : " ") + resource;
     }
 
-    /** A count or a size, depending on the resource. */
+    /** Formats a value as a count or a size, depending on the resource. */
     public String amount(final long value) {
         return resource.equals(CAPACITY) ? Figures.bytes(value) : Figures.count(value);
     }

@@ -26,17 +26,17 @@ import java.util.concurrent.TimeUnit;
  * @param running the members whose process was reached, whether or not they answered.
  */
 public record MemberCensus(List<MemberAnswer> answers, Set<Integer> running) {
-    /** Of a standalone server, or where nothing is known. */
+    /** The result for a standalone server, or if the members are unknown. */
     public static final MemberCensus NONE = new MemberCensus(List.of(), Set.of());
 
     /** How long a census waits for a member. After this time a leader also considers it unresponsive. */
     public static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
     /**
-     * Asks all members over Aeron.
+     * Probes all members over Aeron.
      *
-     * @param session supplies the Aeron client; it belongs to this call.
-     * @param hosts   by member, where the member list has moved it.
+     * @param session supplies the Aeron client; it is modified and must not be reused.
+     * @param hosts the hosts of members that the member list has moved, by ID.
      */
     public static MemberCensus take(
             final SessionContext session, final MemberEndpoints members, final Map<Integer, String> hosts) {
@@ -60,7 +60,7 @@ public record MemberCensus(List<MemberAnswer> answers, Set<Integer> running) {
         return new MemberCensus(answers, Set.copyOf(running));
     }
 
-    /** Whether a member answered that it leads. */
+    /** Returns whether any member replied that it is the leader. */
     public boolean hasLeader() {
         return answers.stream().anyMatch(MemberAnswer::isLeader);
     }
@@ -74,7 +74,7 @@ public record MemberCensus(List<MemberAnswer> answers, Set<Integer> running) {
                 AeronArchive.Configuration.CONTROL_STREAM_ID_DEFAULT);
     }
 
-    /** Returns whether the stream was connected. */
+    /** Closes a probe stream, and returns whether it had connected. */
     private static boolean close(final Aeron aeron, final long registration) {
         try (Publication stream = aeron.getExclusivePublication(registration)) {
             if (stream == null) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Findings from the members' status reports. A member without a report has none. */
+/** Creates findings from the members' status reports. A member without a recent report gets none. */
 final class MemberFindings {
     private static final long LAGGING_MS = 30_000;
 
@@ -47,7 +47,10 @@ final class MemberFindings {
         }
     }
 
-    /** The server that answers reports its own disk in more detail, also if it is standalone or of an older version. */
+    /**
+     * Adds the finding for nearly full disks. If only the queried server is affected, its own more detailed fault is
+     * used, which also covers standalone servers and older versions.
+     */
     private static void addFullDisks(final List<Finding> findings, final Observation seen) {
         final ServerDisk own = ServerDisk.full(seen).orElse(null);
         final List<Concern> full = concerns(

@@ -12,30 +12,32 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments that are missing: of each extent manager what it says, or what the server counts of it on LOST chunks, whichever is more.
+ * The number of missing segments. For each extent manager, it is the larger of the number that it reports missing and
+ * the number that the server counts on LOST chunks.
  *
- * @param ems          all that miss something, or are silent and needed, in the order of their ids.
- * @param unattributed on LOST chunks beyond that, where the server is too old to tell whose they are.
+ * @param ems the extent managers that have missing segments, or are unresponsive while holding data or slots, sorted by
+ *     ID.
+ * @param unattributed further segments on LOST chunks, if the server is too old to report their owners.
  */
 public record Missing(List<OfEm> ems, long unattributed) {
     /**
-     * An extent manager.
+     * The missing segments of one extent manager.
      *
-     * @param told     missing, as it said last.
-     * @param onLost   that it has reported on LOST chunks.
-     * @param silentMs 0: it is heard.
+     * @param told the number that it last reported missing.
+     * @param onLost the number that its space report has on LOST chunks.
+     * @param silentMs how long it has been unresponsive, or 0.
      */
     public record OfEm(int em, long told, long onLost, long silentMs) {
         public long segments() {
             return Math.max(told, onLost);
         }
 
-        /** Those that it does not speak of. */
+        /** Returns the number of segments on LOST chunks beyond those reported missing. */
         public long untold() {
             return segments() - told;
         }
 
-        /** As in {@code has been unresponsive for 13 min 0 s}. */
+        /** Returns a phrase such as {@code has been unresponsive for 13 min 0 s}. */
         String silence() {
             return "has been unresponsive for " + Figures.duration(silentMs);
         }
@@ -73,7 +75,8 @@ public record Missing(List<OfEm> ems, long unattributed) {
                             says == null ? 0 : says.missing(),
                             holding == null ? 0 : holding.segmentsOnLost(),
                             obstacle == null ? 0 : obstacle.silentMs());
-                    // What was only reserved by hand has no process that could speak, and no data.
+                    // An extent manager with only manual reservations has no process and no data, so it need not
+                    // respond.
                     final boolean isNeeded = (holding != null && holding.hasReported() && holding.bytes() > 0)
                             || (obstacle != null && obstacle.slotsBackInMs() != 0);
                     if (em.segments() > 0 || (em.silentMs() > 0 && isNeeded)) {
@@ -87,22 +90,28 @@ public record Missing(List<OfEm> ems, long unattributed) {
         return ems.stream().mapToLong(OfEm::segments).sum() + unattributed;
     }
 
-    /** Those of which no extent manager speaks: nobody knows what their extents may still lose. */
+    /**
+     * Returns the number of missing segments that no extent manager has reported. The remaining redundancy of their
+     * extents is unknown.
+     */
     public long untold() {
         return ems.stream().mapToLong(OfEm::untold).sum() + unattributed;
     }
 
-    /** The extent managers whose silence matters. */
+    /** Returns the unresponsive extent managers that hold data or slots. */
     public List<OfEm> silent() {
         return ems.stream().filter(em -> em.silentMs() > 0).toList();
     }
 
-    /** The silent ones that miss segments. */
+    /** Returns the unresponsive extent managers that have missing segments. */
     public List<OfEm> absent() {
         return silent().stream().filter(em -> em.segments() > 0).toList();
     }
 
-    /** As in {@code ; extent manager 21 has been unresponsive for 13 min 0 s, so nothing rebuilds it}; empty where all are seen to. */
+    /**
+     * Returns a clause such as {@code ; extent manager 21 has been unresponsive for 13 min 0 s, so nothing rebuilds
+     * it}, or an empty string if all missing segments are being handled.
+     */
     public String neglect() {
         final List<OfEm> absent = absent();
         final long left = absent.stream().mapToLong(OfEm::segments).sum();

@@ -7,7 +7,7 @@ import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.Reason;
 import java.util.List;
 
-/** Balance and drains in words: the same in findings and in commands. */
+/** Describes the state of balancing and drains, so that findings and commands use the same text. */
 public final class MoveWords {
     static final String GIVE_SLOTS =
             "'stowage config reset MOVE_SLOTS_PER_CHUNK', or reset REPOSITION_LIMIT_PER_CHUNK if that is 0";
@@ -16,7 +16,7 @@ public final class MoveWords {
 
     private MoveWords() {}
 
-    /** Why it runs, waits or has stopped. */
+    /** Explains why balancing is running, waiting or stopped. */
     public static String why(final BalanceRow row) {
         return switch (row.state()) {
             case EVEN -> "no chunk is far enough off its target";
@@ -37,7 +37,7 @@ public final class MoveWords {
         };
     }
 
-    /** What makes it run; empty where it does. */
+    /** Returns the advice for getting balancing to run, or an empty string if no action is needed. */
     public static String remedy(final BalanceState state) {
         return switch (state) {
             case BLOCKED ->
@@ -58,7 +58,9 @@ public final class MoveWords {
         };
     }
 
-    /** The extent managers whose data balance cannot move. */
+    /**
+     * Returns the extent managers whose data cannot be moved, because they are unresponsive or do not support moves.
+     */
     public static List<Concern> bystanders(final List<MoverRow> movers) {
         return movers.stream()
                 .filter(em -> em.reportedBytes() > 0 && (em.silentMs() > 0 || !em.takesMoves()))
@@ -73,7 +75,7 @@ public final class MoveWords {
                 .toList();
     }
 
-    /** Why the last move off a chunk was refused. */
+    /** Explains why the last move off a chunk was refused. */
     public static String refusal(final TargetRow chunk) {
         return switch (chunk.refusedReason()) {
             case SIBLINGS_IN_THE_WAY -> "the destinations share a failure domain with the extent's other segments";
@@ -92,19 +94,19 @@ public final class MoveWords {
         };
     }
 
-    /** As in {@code 1 TiB of 3 TiB moved}. */
+    /** Formats progress, such as {@code 1 TiB of 3 TiB moved}. */
     public static String progress(final long movedBytes, final long leftBytes) {
         return Figures.bytes(movedBytes) + " of " + Figures.bytes(movedBytes + leftBytes) + " moved";
     }
 
-    /** As in {@code 5 min 0 s to 20 min 0 s}. */
+    /** Formats an estimate of the remaining time, such as {@code 5 min 0 s to 20 min 0 s}. */
     public static String range(final long soonestMs, final long latestMs) {
         return latestMs == 0
                 ? "not known until a copy has finished"
                 : Figures.duration(soonestMs) + " to " + Figures.duration(latestMs);
     }
 
-    /** As in {@code 12.0 % to 80.5 %}. */
+    /** Formats a range of utilisation, such as {@code 12.0 % to 80.5 %}. */
     public static String fill(final long emptiestPpm, final long fullestPpm) {
         final String emptiest = Figures.percent(emptiestPpm, WHOLE_PPM);
         final String fullest = Figures.percent(fullestPpm, WHOLE_PPM);

@@ -15,13 +15,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * How far balance and drains are. The engine plans anew for each question, so only what is needed is asked.
+ * The progress of balancing and drains. The engine replans for each query, so only the necessary ones are made.
  *
- * @param pools    one row for each tier of each pool.
- * @param drains   of all chunks that are being removed.
- * @param movers   none where nothing is to be moved.
- * @param blocked  the chunks of each pool whose balance moves nothing, with their refusals.
- * @param hasSlots whether the settings let any move begin.
+ * @param pools one row for each tier of each pool.
+ * @param drains the progress of all chunks that are being removed.
+ * @param movers the extent managers' move status; empty if nothing needs to move.
+ * @param blocked the chunks of each pool whose balancing is blocked, with their refusals.
+ * @param hasSlots whether the settings allow any move to start.
  */
 public record Moves(
         List<BalanceRow> pools,
@@ -29,7 +29,7 @@ public record Moves(
         List<MoverRow> movers,
         Map<BalanceRow, List<TargetRow>> blocked,
         boolean hasSlots) {
-    /** Below level 3 of the rules. */
+    /** The value below feature level 3. */
     public static final Moves NONE = new Moves(List.of(), List.of(), List.of(), Map.of(), true);
 
     public static Moves of(final BlockingQueries state, final ClusterStatus status, final List<ConfigRow> config) {
@@ -50,7 +50,7 @@ public record Moves(
                 hasSlots(config));
     }
 
-    /** Whether the server answers questions about balance and drains. */
+    /** Returns whether the server's feature level supports queries about balancing and drains. */
     public static boolean areSteered(final BlockingQueries state) {
         return state.rules().level() >= RulesLevel.V0_3;
     }

@@ -24,29 +24,29 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a diagnosis is made of.
+ * The query results from which a {@link Diagnosis} is computed.
  *
- * @param status       of the cluster.
- * @param clockApartMs how far its time is from this machine's, at least.
- * @param licence      and its use.
- * @param headroom     of each tier of each pool, as if the licence had not expired.
- * @param losses       the worst one of each; none where the server is too old to tell.
- * @param troubles     that chunks and extent managers cannot settle by themselves.
- * @param members      as they answer themselves; none of a server that stands alone.
- * @param memberStatus of the members that have reported lately.
- * @param steering     with what the network is like.
- * @param recovery     of each extent manager.
- * @param obstacles    extent managers that have lost data, or are silent.
- * @param holdings     of extent managers, and of chunks that are lost or being removed.
- * @param extent       that a chunk must be able to take.
+ * @param status the cluster's summary.
+ * @param clockApartMs a lower bound of the skew between the cluster's clock and this machine's.
+ * @param licence the licence and its usage.
+ * @param headroom the free space of each pool tier, ignoring licence expiry.
+ * @param losses the worst loss of each pool tier; empty if the server is too old to report it.
+ * @param troubles the faults that need an operator.
+ * @param members the members' replies to a probe; empty for a standalone server.
+ * @param memberStatus the members' recent status reports.
+ * @param steering includes the state of the network.
+ * @param recovery the rebuild status of each extent manager.
+ * @param obstacles the extent managers that have lost data or are unresponsive.
+ * @param holdings the data on chunks that are lost or being removed.
+ * @param extent the extent size that a chunk must be able to hold.
  * @param areNodesApart whether {@code MIN_SPREAD} is {@code NODE}.
- * @param usable       extents that still fit into each tier of each pool, as if the licence had not expired.
- * @param thin         tiers of pools that take less thin data than thick.
- * @param moves        of balance and drains.
- * @param safety       what the data survives.
- * @param tiers        of each pool, with their modes.
- * @param ailing       chunks with a poor disk or link.
- * @param fleet        with the names of whom a finding concerns; {@link Fleet#NONE} where all are well, and any loss can be rebuilt.
+ * @param usable how many more extents fit into each pool tier, ignoring licence expiry.
+ * @param thin the pool tiers that accept less thin data than thick.
+ * @param moves the progress of balancing and drains.
+ * @param safety the failures that the data survives.
+ * @param tiers each pool's tiers and their modes.
+ * @param ailing the chunks with a degraded disk or link.
+ * @param fleet all chunks, nodes and pools; {@link Fleet#NONE} if no finding needs them.
  */
 public record Observation(
         ClusterStatus status,
@@ -72,13 +72,16 @@ public record Observation(
         List<TierState> tiers,
         List<DiskRow> ailing,
         Fleet fleet) {
-    /** Reads the state; it does not know which members run, so their answers are given. */
+    /**
+     * Queries the cluster's state. The caller supplies the members' replies, because the state does not show which
+     * members are running.
+     */
     public static Observation of(final BlockingQueries server, final List<MemberAnswer> members) {
         final BlockingQueries state = server.ignoringLicence();
         final long askedMs = System.currentTimeMillis();
         final ClusterStatus status = state.status();
         final long apartMs = Math.max(askedMs - status.timeMs(), status.timeMs() - System.currentTimeMillis());
-        // Most clusters are well most of the time, and thousands of rows cost time.
+        // List all chunks only if something is wrong, because thousands of rows take time.
         final List<LossRow> losses = state.worstLosses();
         final List<TroubleRow> troubles = state.troubles();
         final List<ConfigRow> config = state.config();
@@ -123,7 +126,7 @@ public record Observation(
                 fleet);
     }
 
-    /** What the sums of the status do not tell: they count these chunks as healthy. */
+    /** Returns whether a chunk reports an error or is too small. The status totals count such chunks as healthy. */
     private static boolean isOdd(final ChunksReplyDecoder.RowsDecoder chunk, final ExtentSize extent) {
         return chunk.health() == Health.WARNING || extent.exceeds(chunk.capacityBytes(), chunk.performanceBytes());
     }
@@ -136,7 +139,10 @@ public record Observation(
                 || trouble.kind() == TroubleKind.RELOAD_FAILED;
     }
 
-    /** Whether not even an extent of two replicas fits, where there are nodes for one. */
+    /**
+     * Returns whether a pool tier has no space for new data, or has several nodes but cannot fit one extent with two
+     * replicas.
+     */
     boolean takesNoExtent(final HeadroomRow tier) {
         return tier.newBytes() == 0
                 || (tier.nodes() >= 2
@@ -146,29 +152,35 @@ public record Observation(
                                         && row.extentsOfTwo() == 0));
     }
 
-    /** Whether new data is refused, whatever {@link #headroom} and {@link #usable} say. */
+    /**
+     * Returns whether the licence has expired, so that new data is refused regardless of {@link #headroom} and
+     * {@link #usable}.
+     */
     public boolean isLicenceExpired() {
         return licence.isExpiredAt(status.timeMs());
     }
 
-    /** Whether some chunk is DISCONNECTED or LOST. */
+    /** Returns whether any chunk is DISCONNECTED or LOST. */
     public boolean hasUnreachableChunks() {
         return status.lost() + status.disconnected() > 0;
     }
 
-    /** Empty where the tier holds no thin data, or takes as much of it as of thick data. */
+    /**
+     * Returns the space for thin data in a pool tier; empty if it holds no thin data, or accepts as much thin data as
+     * thick.
+     */
     public Optional<ThinRoom> thinRoom(final HeadroomRow tier) {
         return thin.stream()
                 .filter(room -> room.pool() == tier.pool() && room.tier() == tier.tier())
                 .findFirst();
     }
 
-    /** Null: the server is too old to tell. */
+    /** Returns the worst loss of a pool tier, or null if the server is too old to report it. */
     public @Nullable WorstLoss worstLoss(final HeadroomRow tier) {
         return WorstLoss.of(tier, losses, fleet, areNodesApart);
     }
 
-    /** As in {@code pool default (CAPACITY tier)}. */
+    /** Returns a label such as {@code pool default (CAPACITY tier)}. */
     public String place(final int pool, final Tier tier) {
         final String name = headroom.stream()
                 .filter(row -> row.pool() == pool)
@@ -178,7 +190,7 @@ public record Observation(
         return "pool " + name + " (" + tier + " tier)";
     }
 
-    /** With all chunks and nodes, whether they are well or not. */
+    /** Returns an observation that includes all chunks and nodes, querying them if this one does not. */
     public Observation withFleet(final BlockingQueries state) {
         return fleet != Fleet.NONE
                 ? this

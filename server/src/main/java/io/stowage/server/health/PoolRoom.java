@@ -3,17 +3,17 @@ package io.stowage.server.health;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.codecs.FailureDomain;
 
-/** What the room of a pool's tier means. */
+/** Interprets and describes the free space of a pool's tier. */
 public final class PoolRoom {
     private PoolRoom() {}
 
-    /** Whether the free space suffices to rebuild at least one chunk. */
+    /** Returns whether the free space suffices to rebuild at least one chunk. */
     public static boolean isLosable(final HeadroomRow row) {
         return row.losableZones() + row.losableRacks() + row.losableBricks() + row.losableNodes() + row.losableChunks()
                 > 0;
     }
 
-    /** What new data may still take, and why not more. */
+    /** Describes the space available to new data, and what limits it. */
     public static String taken(final HeadroomRow row) {
         final boolean isKept = row.kept() != FailureDomain.NONE;
         if (row.newBytes() == 0) {

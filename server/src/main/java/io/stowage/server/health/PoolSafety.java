@@ -8,51 +8,61 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * What the data in one tier of a pool survives. Good news needs a current report from every extent manager with data there; bad news needs only one.
+ * The failures that the data in one tier of a pool survives. A claim of safety needs a current report from every extent
+ * manager with data there, while one report is enough to show a risk.
  *
- * @param name       of the pool.
- * @param row        the sums of the current reports.
- * @param whyUnknown which reports are missing; meaningful only where the row is not known.
- * @param racks      of the cluster.
- * @param zones      of the cluster.
+ * @param name the pool's name.
+ * @param row the totals of the current reports.
+ * @param whyUnknown which reports are missing; meaningful only if the row is not known.
+ * @param racks the number of racks in the cluster.
+ * @param zones the number of zones in the cluster.
  */
 public record PoolSafety(String name, SpreadRow row, String whyUnknown, int racks, int zones) {
-    /** By what they survive, from chunks up. Not known is worse than anything but a proven single point of failure. */
+    /**
+     * Sorts by unreadable extents, then by the failures survived, from the chunk level up. Unknown ranks below
+     * everything but a proven single point of failure.
+     */
     public static final Comparator<PoolSafety> WORST_FIRST = Comparator.comparingLong(
                     (PoolSafety pool) -> -pool.row.unreadable())
             .thenComparing(PoolSafety::ranks, Arrays::compare);
 
-    /** Extents that the current reports count. */
+    /** Returns the number of extents in the current reports. */
     public long extents() {
         return row.chunks().extents();
     }
 
-    /** Whether it is known to hold no extent, so that there is nothing to claim. */
+    /** Returns whether the tier is known to hold no extents. */
     public boolean isEmpty() {
         return row.known() && extents() == 0;
     }
 
-    /** How many domains may fail at once, counted up to 3. Empty if that is not known, or there are no extents. */
+    /**
+     * Returns how many domains of a level may fail at once with all data still readable, capped at 3. Empty if unknown
+     * or if there are no extents.
+     */
     public OptionalInt survives(final DomainLevel level) {
         return row.known() ? level.of(row).losses() : OptionalInt.empty();
     }
 
-    /** Readable extents that the failure of one domain would make unreadable. */
+    /** Returns the number of readable extents that the failure of one domain would make unreadable. */
     public long dependOnOne(final DomainLevel level) {
         return Math.max(0, level.of(row).none() - row.unreadable());
     }
 
-    /** Whether some extent does not even survive the failure of a chunk. */
+    /** Returns whether some extent would not survive the failure of a single chunk. */
     public boolean isUnprotected() {
         return row.chunks().none() > 0;
     }
 
-    /** Extents that a move would spread better. */
+    /** Returns the number of extents whose spread a move would improve. */
     public long poorlySpread() {
         return row.movesWaiting() + row.movesRefused();
     }
 
-    /** Corrects figures that were computed without reports, as the engine does: free space is of no use if the first loss destroys an extent. */
+    /**
+     * Returns a copy of a headroom row with the losable count set to 0 at each level where one failure destroys an
+     * extent, since free space cannot help then. The engine makes the same correction when it has the reports.
+     */
     public HeadroomRow limit(final HeadroomRow room) {
         return new HeadroomRow(
                 room.capacityBytes(),
@@ -81,7 +91,7 @@ public record PoolSafety(String name, SpreadRow row, String whyUnknown, int rack
         return level.of(row).none() > 0 ? 0 : losable;
     }
 
-    /** Whether a level says something that the one below does not: the cluster has several such domains. */
+    /** Returns whether a level is worth showing, because it adds information to the level below. */
     boolean isDistinct(final DomainLevel level) {
         return switch (level) {
             case CHUNK, NODE -> true;

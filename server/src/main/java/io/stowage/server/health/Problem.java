@@ -3,12 +3,12 @@ package io.stowage.server.health;
 import java.util.List;
 
 /**
- * One item for people to read: a finding, and the findings that it causes.
+ * A finding and the findings that it causes, displayed as one item.
  *
- * @param consequences never more severe than the cause.
+ * @param consequences the caused findings, none more severe than the cause.
  */
 public record Problem(Finding cause, List<Finding> consequences) {
-    /** Keeps the order of the findings, and contains each of them exactly once. */
+    /** Groups findings by cause. The order is kept, and each finding appears exactly once. */
     static List<Problem> of(final List<Finding> findings) {
         return findings.stream()
                 .filter(finding -> findings.stream().noneMatch(other -> causes(other, finding)))

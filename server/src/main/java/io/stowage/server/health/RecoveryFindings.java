@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What Stowage cannot mend by itself: segments that are missing or lost, silent extent managers, and poor nodes that it cannot do without. */
+/**
+ * Creates the findings for missing or lost segments, unresponsive extent managers, and nodes with a degraded network
+ * that cannot be isolated.
+ */
 final class RecoveryFindings {
     private RecoveryFindings() {}
 
@@ -71,7 +74,10 @@ final class RecoveryFindings {
         }
     }
 
-    /** An extent manager that does not count what it has lost is known by the refusal that it got last. */
+    /**
+     * Adds the finding for segments that cannot be rebuilt. For an extent manager that does not count them, its last
+     * refused rebuild is the evidence.
+     */
     private static void addLostData(final List<Finding> findings, final Observation seen) {
         final Map<Integer, String> details = new TreeMap<>();
         long segments = 0;

@@ -8,7 +8,10 @@ import io.stowage.codecs.TroubleKind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A state from a backup or copy, while some of what it says was not told again. */
+/**
+ * Creates the finding for a state restored from a backup or copy, while some extent managers or chunks have not
+ * reported since.
+ */
 final class RestoreFindings {
     private RestoreFindings() {}
 
@@ -23,7 +26,7 @@ final class RestoreFindings {
     private static void add(final List<Finding> findings, final Observation seen, final TroubleRow restore) {
         final long restoredAtMs = restore.expected();
         final long ems = restore.found();
-        // Lost ones are not waited for, and have a finding of their own.
+        // Lost chunks are not waited for, and have their own finding.
         final List<ChunkRow> chunks = seen.fleet()
                 .chunks(chunk -> chunk.lastKeepAliveMs() != 0
                         && chunk.lastKeepAliveMs() <= restoredAtMs
@@ -58,7 +61,10 @@ final class RestoreFindings {
         return restore.found() > 0 ? "; space is granted on outdated totals" : "";
     }
 
-    /** A chunk that the state does not know shows only in the reports that name it. */
+    /**
+     * Explains a missing report if it was refused for an unknown chunk, which is the only sign of such a chunk.
+     * Otherwise returns an empty string.
+     */
     private static String why(final Observation seen, final int em) {
         return seen.troubles().stream()
                 .filter(report -> report.kind() == TroubleKind.REPORT_REFUSED

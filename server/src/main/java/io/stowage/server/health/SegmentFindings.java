@@ -5,7 +5,10 @@ import io.stowage.codecs.TroubleKind;
 import java.util.Comparator;
 import java.util.List;
 
-/** What extent managers have found when they compared the disks with their tables. */
+/**
+ * Creates the findings for the segment faults that extent managers report: gone, stale or unknown segments, and failing
+ * copies.
+ */
 final class SegmentFindings {
     private SegmentFindings() {}
 

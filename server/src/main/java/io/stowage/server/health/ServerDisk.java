@@ -5,9 +5,9 @@ import io.stowage.codecs.TroubleKind;
 import java.util.List;
 import java.util.Optional;
 
-/** The disk of the server that answers, which has less room than {@code journal.min-free-bytes}. */
+/** The queried server's full-disk fault, raised when its journal lacks the required free space. */
 public record ServerDisk(TroubleRow trouble) {
-    /** Empty while there is room. */
+    /** Returns the full-disk fault; empty if the server has enough free space. */
     public static Optional<ServerDisk> full(final Observation seen) {
         return seen.troubles().stream()
                 .filter(trouble -> trouble.kind() == TroubleKind.SERVER_DISK_FULL)
@@ -15,13 +15,16 @@ public record ServerDisk(TroubleRow trouble) {
                 .map(ServerDisk::new);
     }
 
-    /** A server that stands alone does, and the time of its log stands still meanwhile. A member goes on until its disk takes no more. */
+    /**
+     * Returns whether this is a standalone server, which refuses commands and stops advancing log time while its disk
+     * is full. A member continues until a write fails.
+     */
     public boolean refusesCommands() {
         return trouble.subject() < 0;
     }
 
     Finding finding() {
-        // There may be enough free, and still too little to reserve the journal's next stretch.
+        // The free space may be above the minimum, but too little to preallocate the next part of the journal.
         final String room = "the disk of " + trouble.text().replaceAll("\\p{Cc}", "?") + " has "
                 + Figures.bytes(trouble.found()) + " free, "
                 + (trouble.found() < trouble.expected()

@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Findings of those who do not answer: some members, or the server as a whole. */
+/** Creates the findings for unresponsive members, and for a server or cluster that does not respond at all. */
 public final class Silence {
     private Silence() {}
 
     /**
-     * What is known where a client gets no answer, and so no state to look at.
+     * Returns the diagnosis for a client that gets no reply, and so cannot query the state.
      *
-     * @param members as they answer themselves; none of a server that stands alone.
-     * @param running members that were found to run: those in an election answer nobody.
-     * @param note    what a member on this machine adds; empty: nothing.
-     * @param why     the client got no answer, in its words.
+     * @param members the members' replies to a probe; empty for a standalone server.
+     * @param running the members found to be running, including those that cannot reply during an election.
+     * @param note additional information from a member on this machine, or an empty string.
+     * @param why the client's error message.
      */
     public static Diagnosis ofAll(
             final List<MemberAnswer> members, final Set<Integer> running, final String note, final String why) {
@@ -29,7 +29,7 @@ public final class Silence {
         return new Diagnosis(List.copyOf(findings));
     }
 
-    /** Of a cluster that serves. */
+    /** Returns the finding, if any, for the unresponsive members of a cluster that is still serving. */
     static Optional<Finding> ofMembers(final List<MemberAnswer> members) {
         return ofMembers(members, Set.of(), "");
     }

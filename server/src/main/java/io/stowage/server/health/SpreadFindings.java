@@ -4,7 +4,7 @@ import io.stowage.client.blocking.SpreadRow;
 import io.stowage.codecs.SpreadReportState;
 import java.util.List;
 
-/** What the spread reports show to be wrong, and which of them are overdue. */
+/** Creates the findings for unreadable or poorly spread extents, and for overdue spread reports. */
 final class SpreadFindings {
     private SpreadFindings() {}
 
@@ -45,7 +45,10 @@ final class SpreadFindings {
                 (remedy.isEmpty() ? "wait" : remedy) + "; 'stowage rebalance status' shows the progress");
     }
 
-    /** An extent manager that never reports spread is no finding: an upgrade of Stowage alone must not raise an alert. */
+    /**
+     * Adds the finding for overdue spread reports. Extent managers that do not support them are ignored, so that
+     * upgrading only Stowage raises no alert.
+     */
     private static void addUnknown(final List<Finding> findings, final DataSafety safety) {
         final List<Concern> ems = safety.unreported().stream()
                 .filter(em -> em.state() != SpreadReportState.NOT_SUPPORTED)

@@ -7,14 +7,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the data of a pool survives, in words: the same in findings, commands and the console. */
+/** Describes the failures that a pool's data survives, so that findings, commands and the console use the same text. */
 public final class SurvivalWords {
-    /** Reports do not distinguish more failures than these. */
+    /** The highest number of simultaneous failures that spread reports distinguish. */
     private static final int MOST_COUNTED = 3;
 
     private SurvivalWords() {}
 
-    /** As in {@code any 2 nodes at once; no rack failure: 412 extents depend on one rack (repairing; reported 20 s ago)}. Empty without extents. */
+    /**
+     * Returns a full statement such as {@code any 2 nodes at once; no rack failure: 412 extents depend on one rack
+     * (repairing; reported 20 s ago)}, or an empty string if there are no extents.
+     */
     public static String statement(final PoolSafety pool) {
         if (pool.isEmpty()) {
             return "";
@@ -34,7 +37,7 @@ public final class SurvivalWords {
                 + remarks(pool);
     }
 
-    /** For a headline or a table cell, as in {@code 2 nodes or 1 rack}. */
+    /** Returns a short form for a headline or table cell, such as {@code 2 nodes or 1 rack}. */
     public static String brief(final PoolSafety pool) {
         if (pool.isEmpty()) {
             return "no data";
@@ -44,7 +47,10 @@ public final class SurvivalWords {
         return pool.row().known() ? either(ways(pool)) : "not known";
     }
 
-    /** As in {@code 9 extents depend on one rack, 225 on one zone}; empty if none does. */
+    /**
+     * Describes the single points of failure, such as {@code 9 extents depend on one rack, 225 on one zone}. Empty if
+     * there are none.
+     */
     public static String dependence(final PoolSafety pool) {
         final List<String> parts = new ArrayList<>();
         long below = 0;
@@ -61,7 +67,7 @@ public final class SurvivalWords {
         return String.join(", ", parts);
     }
 
-    /** Whether poor spread is being repaired, or why not. */
+    /** Describes whether poor spread is being repaired, or why not. */
     public static String repair(final BalanceState state) {
         return switch (state) {
             case EVEN -> "no repair is due";
@@ -75,7 +81,7 @@ public final class SurvivalWords {
         };
     }
 
-    /** What makes the repair run or finish; empty where nothing is needed. */
+    /** Returns the advice for getting spread repair to run or finish, or an empty string if no action is needed. */
     public static String remedy(final SpreadRow row) {
         if (row.repair() == BalanceState.BLOCKED || (row.repair() == BalanceState.RUNNING && row.movesRefused() > 0)) {
             return "refused moves need capacity in another failure domain: add disks or free space in the racks, zones or nodes that hold the fewest segments, "
@@ -86,13 +92,16 @@ public final class SurvivalWords {
                 : MoveWords.remedy(row.repair());
     }
 
-    /** As in {@code 40 moves done, 12 extents waiting, 3 refused}. */
+    /** Describes the progress of spread repair, such as {@code 40 moves done, 12 extents waiting, 3 refused}. */
     public static String progress(final SpreadRow row) {
         return Figures.count(row.movesDone(), "move") + " done, " + Figures.count(row.movesWaiting(), "extent")
                 + " waiting, " + Figures.count(row.movesRefused()) + " refused";
     }
 
-    /** As in {@code 2 nodes} and {@code 1 rack}. Chunks and bricks are named only where their figure differs from that of nodes. */
+    /**
+     * Lists the failures survived at each level, such as {@code 2 nodes} and {@code 1 rack}. Chunks and bricks appear
+     * only if their count differs from that of nodes.
+     */
     private static List<String> ways(final PoolSafety pool) {
         final int nodes = pool.survives(DomainLevel.NODE).orElse(0);
         final List<String> ways = new ArrayList<>();

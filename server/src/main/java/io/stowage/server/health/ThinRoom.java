@@ -20,13 +20,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A tier of a pool that holds thin data, and takes less of it than of thick data.
+ * The space for thin data in a pool tier that holds some, and accepts less thin data than thick.
  *
- * @param limit       the setting that leaves the least: the watermark, or the oversubscription.
- * @param limitPpm    its value.
- * @param usedBytes   that count towards it.
- * @param usableBytes what these may reach; less than they are where the limit is passed.
- * @param newBytes    that new thin data may still take.
+ * @param limit the setting that restricts it most: the thin watermark or the oversubscription.
+ * @param limitPpm that setting's value.
+ * @param usedBytes the usage that counts towards the limit.
+ * @param usableBytes the maximum usage, which is below the current one if the limit is exceeded.
+ * @param newBytes the space available to new thin data.
  */
 public record ThinRoom(
         int pool, Tier tier, ConfigKey limit, long limitPpm, long usedBytes, long usableBytes, long newBytes) {
@@ -73,17 +73,17 @@ public record ThinRoom(
         return row.thinNominal() + row.thinPending() > 0;
     }
 
-    /** 1 and more: thin data is refused. */
+    /** Returns the used share of the limit. At 1 or more, new thin data is refused. */
     double share() {
         return usableBytes == 0 ? 1 : (double) usedBytes / usableBytes;
     }
 
-    /** As in {@code no new thin data}. */
+    /** Describes how much thin data is still accepted, such as {@code no new thin data}. */
     public String taken() {
         return (newBytes == 0 ? "no" : "only " + Figures.bytes(newBytes) + " of") + " new thin data";
     }
 
-    /** As in {@code thin data may fill 90.0 % of a chunk (THIN_WATERMARK_PPM)}. */
+    /** Describes the limit, such as {@code thin data may fill 90.0 % of a chunk (THIN_WATERMARK_PPM)}. */
     public String why() {
         return (limit == ConfigKey.THIN_WATERMARK_PPM ? "thin data may fill " : "thin data may be promised ")
                 + Figures.percent(limitPpm, ALL_PPM) + " of a chunk (" + limit + ')';
@@ -109,7 +109,10 @@ public record ThinRoom(
         }
     }
 
-    /** The chunks of a tier that take new data, under the limits of the engine's {@code SpaceLimits}. */
+    /**
+     * Computes the thin space of a tier's chunks that accept new data, with the same limits as the engine's
+     * {@code SpaceLimits}.
+     */
     private record Takers(List<Disk> disks, int widest, List<ConfigRow> config) {
         Optional<ThinRoom> thinRoom(final HeadroomRow row) {
             final long thickPpm = ALL_PPM - setting(ConfigKey.HEADROOM_NEW_PPM);
@@ -138,7 +141,10 @@ public record ThinRoom(
                     thin));
         }
 
-        /** Bytes of the widest extents that fit into the room of each chunk, no two segments of one on a node. */
+        /**
+         * Returns how many bytes of the widest extents fit into the given free space of the chunks, if each segment of
+         * an extent needs its own node (or chunk, depending on {@code MIN_SPREAD}).
+         */
         private long fitting(final ToLongFunction<Disk> room) {
             final long segmentBytes = Math.max(1, setting(ConfigKey.EXTENT_BYTES));
             final boolean isByNode = setting(ConfigKey.MIN_SPREAD) != 0;
@@ -156,7 +162,7 @@ public record ThinRoom(
             final int width = Math.min(widest, segments.length);
             long rest = Arrays.stream(segments).sum();
             long extents = rest;
-            // Whatever the largest nodes take, the others must take the rest of each extent.
+            // Each of the largest nodes holds at most one segment per extent, so the others must hold the rest.
             for (int largest = 0; largest < width; largest++) {
                 extents = Math.min(extents, rest / (width - largest));
                 rest -= segments[segments.length - 1 - largest];

@@ -6,9 +6,9 @@ import io.stowage.codecs.Tier;
 import java.util.List;
 import java.util.Set;
 
-/** What keeps data from its tier, or from its volume's node. Only current reports count. */
+/** Creates the findings for blocked sinks, pins and locality moves, from the current spread reports. */
 final class TierFindings {
-    /** The other states end without an operator, or are an operator's choice. */
+    /** The states that raise a finding. The others end by themselves, or were chosen by an operator. */
     private static final Set<BalanceState> BLOCKING =
             Set.of(BalanceState.BLOCKED, BalanceState.TOO_FULL, BalanceState.NO_SLOTS);
 

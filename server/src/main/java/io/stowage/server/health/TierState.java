@@ -8,12 +8,13 @@ import io.stowage.codecs.Tier;
 import java.util.List;
 
 /**
- * One tier of one pool: its fill and modes from the engine, and what the extent managers report about sinking and locality.
+ * One tier of one pool: its utilisation and modes from the engine, and the extent managers' reports on sinking and
+ * locality.
  *
- * @param reports their sums are complete only if {@link #isKnown}.
+ * @param reports the totals of those reports, complete only if {@link #isKnown}.
  */
 public record TierState(PoolTiersRow pool, UsableSizeRow usable, PoolSafety reports) {
-    /** Each tier of each pool that has capacity or data; none from a server before version 0.4. */
+    /** Returns each tier of each pool that has capacity or data; empty for a server older than version 0.4. */
     public static List<TierState> of(final BlockingQueries state, final DataSafety safety) {
         final List<UsableSizeRow> sizes = state.usableSizes();
         return state.poolTiers().stream()
@@ -43,7 +44,7 @@ public record TierState(PoolTiersRow pool, UsableSizeRow usable, PoolSafety repo
         return tier() == Tier.PERFORMANCE;
     }
 
-    /** Whether its pool has a PERFORMANCE tier. */
+    /** Returns whether the pool has a PERFORMANCE tier. */
     public boolean isTiered() {
         return isPerformance() || pool.performanceBytes() > 0;
     }
@@ -61,7 +62,7 @@ public record TierState(PoolTiersRow pool, UsableSizeRow usable, PoolSafety repo
         return isPerformance() ? pool.performanceAllocatedBytes() : pool.capacityAllocatedBytes();
     }
 
-    /** Whether every extent manager with data there has a current report. */
+    /** Returns whether every extent manager with data in this tier has a current report. */
     public boolean isKnown() {
         return reports.row().known();
     }
@@ -74,7 +75,7 @@ public record TierState(PoolTiersRow pool, UsableSizeRow usable, PoolSafety repo
         return reports.row().tiering();
     }
 
-    /** Replicated extents of attached volumes that the current reports count. */
+    /** Returns the number of replicated extents of attached volumes, according to the current reports. */
     public long attached() {
         return locality().local() + locality().remote();
     }

@@ -6,7 +6,7 @@ import io.stowage.codecs.BalanceState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The modes, sinking and locality of a tier in words: the same in findings, commands and the console. */
+/** Describes a tier's modes, sinking and locality, so that findings, commands and the console use the same text. */
 public final class TierWords {
     private TierWords() {}
 
@@ -27,7 +27,7 @@ public final class TierWords {
         return ofSize + " allocated" + (ofUsable.equals(ofSize) ? "" : " (" + ofUsable + " of the usable space)");
     }
 
-    /** As in {@code sink mode FAST, elevation stopped}. */
+    /** Describes the tier's mode, such as {@code sink mode FAST, elevation stopped}. */
     public static String mode(final TierState tier) {
         final PoolTiersRow pool = tier.pool();
         return tier.isPerformance()
@@ -35,7 +35,10 @@ public final class TierWords {
                 : "move mode " + pool.migrate();
     }
 
-    /** As in {@code 12 GiB waiting to sink, 3 sinks refused}; empty for the CAPACITY tier. */
+    /**
+     * Describes the pending sinks and pins, such as {@code 12 GiB waiting to sink, 3 sinks refused}. Empty for the
+     * CAPACITY tier.
+     */
     public static String backlog(final TierState tier) {
         if (!tier.isPerformance()) {
             return "";
@@ -56,12 +59,18 @@ public final class TierWords {
         return String.join(", ", parts);
     }
 
-    /** The share of the attached extents that have a local replica; {@code not known} without all reports. */
+    /**
+     * Returns the percentage of attached extents that have a local replica, or {@code not known} if a report is
+     * missing.
+     */
     public static String localShare(final TierState tier) {
         return tier.isKnown() ? Figures.percent(tier.locality().local(), tier.attached()) : "not known";
     }
 
-    /** As in {@code 92.0 % of 300 attached extents have a local replica; 20 waiting, 4 refused (moving)}. Empty if no current report counts one. */
+    /**
+     * Describes the locality, such as {@code 92.0 % of 300 attached extents with a local replica}, followed by any
+     * pending moves. Empty if no attached extents are reported.
+     */
     public static String locality(final TierState tier) {
         if (tier.attached() == 0) {
             return "";
@@ -77,7 +86,7 @@ public final class TierWords {
         return Figures.count(counts.waiting(), "move") + " waiting, " + Figures.count(counts.refused()) + " refused";
     }
 
-    /** Whether locality moves run, or why not. */
+    /** Describes whether locality moves are running, or why not. */
     static String why(final BalanceState state) {
         return switch (state) {
             case RUNNING -> "moving";

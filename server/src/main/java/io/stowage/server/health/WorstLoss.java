@@ -12,16 +12,16 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What would become of the worst loss of a pool.
+ * Describes how much could be rebuilt after the worst loss of one failure domain in a pool tier.
  *
- * @param room  of the pool.
- * @param fleet with the names, where not all can be rebuilt.
+ * @param room the tier's free space.
+ * @param fleet provides names, and is needed only if a full rebuild is impossible.
  * @param areNodesApart whether {@code MIN_SPREAD} is {@code NODE}.
  */
 public record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet, boolean areNodesApart) {
     private static final int PERCENT = 100;
 
-    /** Of a pool's tier; null: the server is too old to tell. */
+    /** Returns the worst loss of a pool tier, or null if the server is too old to report it. */
     public static @Nullable WorstLoss of(
             final HeadroomRow room, final List<LossRow> losses, final Fleet fleet, final boolean areNodesApart) {
         return losses.stream()
@@ -35,22 +35,31 @@ public record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet, boolean are
         return loss.missingBytes() == 0;
     }
 
-    /** Whether nodes are counted; else chunks, for another chunk of the same node may take a lost segment. */
+    /**
+     * Returns whether rebuild destinations are counted as nodes. They are counted as chunks if another chunk on the
+     * same node may take a lost segment.
+     */
     private boolean isByNode() {
         return areNodesApart || loss.domain() != FailureDomain.CHUNK;
     }
 
-    /** Nodes or chunks that take segments. */
+    /** Returns the number of nodes or chunks that accept segments. */
     private int places() {
         return isByNode() ? room.nodes() : room.chunks();
     }
 
-    /** Whether no room on the nodes or chunks that are left would help, for they are fewer than an extent has segments. */
+    /**
+     * Returns whether a rebuild needs an additional node or chunk rather than more free space, because fewer would
+     * remain than an extent has segments.
+     */
     private boolean needsAnotherPlace() {
         return loss.rebuiltBytes() == 0 && (places() <= loss.widest() || loss.missingBytes() >= room.allocatedBytes());
     }
 
-    /** Whether something can be done about it. Three nodes with three replicas can never rebuild what is lost: that is how the site is made, and no fault. */
+    /**
+     * Returns whether a full rebuild is impossible and that deserves a warning. A pool with three nodes and three
+     * replicas can never rebuild, which is by design and not a fault.
+     */
     public boolean isWarned() {
         final long registered = fleet.chunks().stream()
                 .filter(chunk -> chunk.pool() == room.pool()
@@ -63,9 +72,10 @@ public record WorstLoss(HeadroomRow room, LossRow loss, Fleet fleet, boolean are
     }
 
     /**
-     * As in {@code if chunk 7 (n3:10201) is lost, about 28 % of it can be rebuilt; 96 GiB more on other nodes would allow a full rebuild}.
+     * Returns a sentence such as {@code if chunk 7 (n3:10201) is lost, about 28 % of it can be rebuilt; 96 GiB more on
+     * other nodes would allow a full rebuild}.
      *
-     * @param isMore whether something is lost or silent already.
+     * @param isMore whether some chunk is already lost or unresponsive.
      */
     public String text(final boolean isMore) {
         final boolean isTight = places() <= loss.widest();

@@ -1,6 +1,7 @@
 /**
- * What is wrong with a cluster, whom it concerns, and what helps: the same for the admin port and for the command line. An
- * {@link io.stowage.server.health.Observation} reads the rows, and {@link io.stowage.server.health.Diagnosis} makes the findings of them.
+ * Health findings: what is wrong with a cluster, what it affects, and what to do. The admin listener and the command
+ * line share this code. An {@link io.stowage.server.health.Observation} queries the state, and
+ * {@link io.stowage.server.health.Diagnosis} derives the findings from it.
  */
 @NullMarked
 package io.stowage.server.health;

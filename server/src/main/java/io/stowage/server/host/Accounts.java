@@ -7,24 +7,24 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Who can log in to this machine, by a file like {@code /etc/passwd}. */
+/** Counts the user accounts of this machine, from a file in the format of {@code /etc/passwd}. */
 final class Accounts {
     /** Name, password, user id, group id, comment, home, shell. */
     private static final Pattern LINE = Pattern.compile("[^:#]+:[^:]*:(\\d{1,10}):[^:]*:[^:]*:[^:]*:([^:]*)");
 
     private static final Pattern NO_SHELL = Pattern.compile(".*/(nologin|false)");
 
-    /** Below are root and the accounts of services. */
+    /** Lower user IDs belong to root and to service accounts. */
     private static final long FIRST_OF_PEOPLE = 1_000;
 
     private static final long NOBODY = 65_534;
 
     private Accounts() {}
 
-    /** How many people have an account; 0 where the file cannot be read. */
+    /** Returns the number of non-system accounts with a login shell, or 0 if the file cannot be read. */
     static int countPeople(final Path file) {
         try {
-            // Only digits and ASCII matter, and no byte is wrong in this encoding.
+            // Only ASCII matters here, and every byte is valid in ISO 8859-1.
             return (int) Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
                     .map(LINE::matcher)
                     .filter(Matcher::matches)

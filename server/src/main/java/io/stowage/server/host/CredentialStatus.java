@@ -5,24 +5,27 @@ import io.stowage.engine.state.Troubles;
 import io.stowage.engine.state.Troubles.Trouble;
 
 /**
- * What needs attention among one server's certificates and secrets.
+ * The problems with one server's certificates and secrets.
  *
- * @param certificateExpiryMs of its certificate, ms since 1970; 0: not soon.
- * @param caExpiryMs          the earliest of its CAs, likewise.
- * @param hasTlsFailed        whether its changed TLS files cannot be loaded.
- * @param haveSecretsFailed   whether its changed secrets file cannot be loaded.
+ * @param certificateExpiryMs when its certificate expires, in epoch milliseconds; 0 unless that is soon.
+ * @param caExpiryMs when the first of its CAs expires, in epoch milliseconds; 0 unless that is soon.
+ * @param hasTlsFailed whether its changed TLS files cannot be loaded.
+ * @param haveSecretsFailed whether its changed secrets file cannot be loaded.
  */
 public record CredentialStatus(
         long certificateExpiryMs, long caExpiryMs, boolean hasTlsFailed, boolean haveSecretsFailed) {
     /** Nothing needs attention. */
     public static final CredentialStatus OK = new CredentialStatus(0, 0, false, false);
 
-    /** Whether any files cannot be loaded. */
+    /** Returns whether reloading the TLS files or the secrets file failed. */
     public boolean hasReloadFailed() {
         return hasTlsFailed || haveSecretsFailed;
     }
 
-    /** Adds what {@code stowage health} shows. The subject is the member plus one, or 0 for a standalone server. */
+    /**
+     * Adds these problems to the faults that {@code stowage health} shows. The subject is the member ID plus one, or 0
+     * for a standalone server.
+     */
     public void addTo(final Troubles troubles, final int subject) {
         final long nowMs = System.currentTimeMillis();
         if (certificateExpiryMs != 0) {

@@ -4,9 +4,12 @@ import io.stowage.engine.Engine;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Tells operators whether the disk of a host is full, by way of the engine's troubles. Belongs to the engine's thread; allocates nothing. */
+/**
+ * Reports a full disk to operators through the engine's list of faults. Confined to the engine thread; does not
+ * allocate.
+ */
 public final class DiskNotice {
-    /** In place of a member's number. */
+    /** The member ID used for a standalone server. */
     public static final int ALONE = -1;
 
     private final Engine engine;
@@ -21,7 +24,7 @@ public final class DiskNotice {
         this.neededBytes = neededBytes;
     }
 
-    /** To be told after each look: other troubles may push this one out. */
+    /** Sets or clears the full-disk fault. Call after every space check, because other faults may evict this one. */
     public void tell(final boolean hasSpace, final long freeBytes) {
         if (hasSpace) {
             engine.settleFullDisk(member);

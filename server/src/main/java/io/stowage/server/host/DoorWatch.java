@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the log and {@code stowage health} whom a host's doors refuse, and whether they stand open to other users of the machine. A thread
- * of its own writes the log and reads the accounts, so that no door waits for a disk, however many knock.
+ * Reports authentication problems to the log and to {@code stowage health}: refused clients, expiring or unloadable
+ * credentials, and listeners without secrets on a multi-user machine. A dedicated thread writes the log and reads the
+ * accounts file, so that listeners never wait for the disk, however many connections they refuse.
  */
 public final class DoorWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(DoorWatch.class);
@@ -29,7 +30,10 @@ public final class DoorWatch implements AutoCloseable {
     private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long ACCOUNTS_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Less than what is left when certbot and cert-manager renew a certificate of 45 days. */
+    /**
+     * How long before a certificate expires the warning starts. Shorter than the time left when certbot and
+     * cert-manager renew a 45-day certificate.
+     */
     public static final long CERTIFICATE_NOTICE_MS = TimeUnit.DAYS.toMillis(10);
 
     private final SessionContext sessions;
@@ -61,7 +65,7 @@ public final class DoorWatch implements AutoCloseable {
         secrets = secretsFile;
     }
 
-    /** As of at most a second ago. Any thread. */
+    /** Returns the status of the certificates and secrets, at most a second old. Thread-safe. */
     public CredentialStatus credentials() {
         return credentials;
     }
@@ -106,9 +110,9 @@ public final class DoorWatch implements AutoCloseable {
         tell(troubles, 0);
     }
 
-    /** The same for a member, whose number plus one is the subject. */
+    /** Adds the current problems of a member's listeners. The subject is the member ID plus one. */
     public void tell(final Troubles troubles, final int subject) {
-        // One person is whoever runs the server, under the own account or that of a service.
+        // A single user is assumed to be the one who runs the server, directly or through a service account.
         if (people > 1 && sessions.secrets().isEmpty()) {
             troubles.add(TroubleKind.NO_SECRETS, 0).found = people;
         }

@@ -39,11 +39,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * What a server and a member of a cluster both have around their engine: the directory, the error log, the admin port, the watch on the
- * secrets, snapshots of the journal. {@code ServerAssembly} and {@code MemberAssembly} open these, in the order below, and add where
- * entries come from and who may answer. Whatever is kept here is closed in the opposite order, whether the start succeeded or not.
+ * The infrastructure common to a standalone server and a cluster member: data directory, error log, admin listener,
+ * reloading of secrets, and snapshots. {@code ServerAssembly} and {@code MemberAssembly} open these in the order of the
+ * methods below, and add the request and reply paths. Resources are closed in reverse order, also after a failed start.
  *
- * <p>Opened by one thread; read and closed by any.
+ * <p>One thread opens a host; any thread may read or close it.
  */
 public final class Host {
     private static final long SPACE_CHECK_INTERVAL_MS = 200;
@@ -70,7 +70,7 @@ public final class Host {
         status.reloadFailsWhen(() -> doors.credentials().hasReloadFailed());
     }
 
-    /** Has an assembly built on a new host; where that fails, closes what it has opened so far. */
+    /** Creates a host and runs the assembly function on it. If that fails, closes everything opened so far. */
     public static <A> A start(final HostContext<?> ctx, final Function<Host, A> assembly) {
         final Host host = new Host(ctx);
         try {
@@ -91,21 +91,24 @@ public final class Host {
         }
     }
 
-    /** Keeps a resource until the host is closed. */
+    /** Registers a resource to be closed with the host, and returns it. */
     public <T extends AutoCloseable> T keep(final T resource) {
         return opened.keep(resource);
     }
 
-    /** Takes the directory, or refuses it: see {@link HostDirectory}. Then reclaims space if the disk is short of it. */
+    /** Locks and validates the data directory (see {@link HostDirectory}), then reclaims disk space if it is low. */
     public JournalDirectoryLock openDirectory() {
         final JournalDirectoryLock lock = HostDirectory.open(ctx, opened);
         disk.reclaimAtStart(lock);
         return lock;
     }
 
-    /** Opens the error log, which sets that of the run before aside, and the admin port, which tells from now on what the start waits for. */
+    /**
+     * Opens the error log, rotating that of the previous run, and the admin listener, which then reports what startup
+     * is waiting for.
+     */
     public void openMonitoring() {
-        // A mapped file that finds no blocks fails later, at an arbitrary place.
+        // On a full disk, a write to the mapped file would fail later, at an arbitrary place.
         if (disk.freeBytes() < ServerErrorLog.LENGTH
                 && diskFaults.isFull()
                 && Files.notExists(ctx.directory().resolve(ServerErrorLog.PREVIOUS_FILE))) {
@@ -151,7 +154,10 @@ public final class Host {
         task.start();
     }
 
-    /** Looks for the cause when a part has stopped without giving one. If none is found, the symptom is the message. */
+    /**
+     * Finds the cause when a component has stopped without reporting one. If there is none, the symptom becomes the
+     * message.
+     */
     public HostFailedException diagnose(final String symptom) {
         final HostFailedException reported = failure();
         if (reported != null) {
@@ -170,22 +176,21 @@ public final class Host {
         return diskFaults.isFull() ? diskFaults.failure(unexplained) : unexplained;
     }
 
-    /** The first fatal error that a part has reported, or null. */
+    /** Returns the first fatal error that a component has reported, or null. */
     public @Nullable HostFailedException failure() {
         return errors.failure();
     }
 
-    /** As {@link #errors()}, but a failed file operation stops the host. */
+    /** Returns a handler like {@link #errors()} that also stops the host when a file operation fails. */
     public ErrorHandler storageErrors() {
         return diskFaults.escalatingTo(errors);
     }
 
-    /** The free space of the data directory's disk. */
     public DiskSpace disk() {
         return disk;
     }
 
-    /** Takes new secrets whenever their file changes, if they come from one. */
+    /** Starts to reload the secrets whenever their file changes. Does nothing if there is no secrets file. */
     public void watchSecrets() {
         final Path file = ctx.sessions().secretsFile();
         if (file != null) {
@@ -195,9 +200,9 @@ public final class Host {
     }
 
     /**
-     * Opens the door for TLS, if one is configured. Last of all that serves, so that it is the first to be closed.
+     * Opens the TLS listener, if one is configured. Call after opening the other services, so that it is closed first.
      *
-     * @param channel on which the SDK reaches this host through its own media driver.
+     * @param channel the channel on which the SDK reaches this host through the host's own media driver.
      */
     public void openTls(
             final UUID clusterId,
@@ -214,12 +219,12 @@ public final class Host {
         }
     }
 
-    /** The door for TLS; null: there is none. */
+    /** Returns the TLS listener, or null if there is none. */
     public @Nullable TlsDoor tls() {
         return status.tls();
     }
 
-    /** Makes snapshots from the journal as it grows, unless they are switched off. */
+    /** Starts to write snapshots as the journal grows, unless snapshots are disabled. */
     public void scheduleSnapshots(final LongSupplier position, final Consumer<JournalFailedException> onJournalFault) {
         if (ctx.snapshots().isOn()) {
             keep(SnapshotSchedule.start(
@@ -233,39 +238,38 @@ public final class Host {
         }
     }
 
-    /** Logs the settings, and warns of limits of the machine and of files that others can read. */
+    /** Logs the settings, and warns about low system limits and files that other users can read. */
     public void logSetup(final Logger logger) {
         logger.debug("{}", ctx);
         SystemLimits.read().warnings(ctx.sessions()).forEach(logger::warn);
         OwnerOnly.warnings(ctx.directory()).forEach(logger::warn);
     }
 
-    /** Notes where an engine stands, once nothing is applied to it any more. */
+    /** Records the engine's final position, command count and state hash. Call after the engine has stopped. */
     public void summarise(final Engine engine) {
         summary = new ServerSummary(engine.position(), engine.commands(), engine.stateHash());
     }
 
-    /** What the admin port tells. */
+    /** Returns the status that the admin listener serves. */
     public HostStatus status() {
         return status;
     }
 
-    /** What is wrong at its doors. */
     public DoorWatch doors() {
         return doors;
     }
 
-    /** Takes all errors. Only a {@link HostFailedException} stops the host. */
+    /** Returns the handler for all errors. Only a {@link HostFailedException} stops the host. */
     public ErrorRelay errors() {
         return errors;
     }
 
-    /** Where metrics and readiness are served; null: nowhere. */
+    /** Returns the URL of the admin listener, or null if it is disabled. */
     public @Nullable String adminUrl() {
         return admin == null ? null : admin.url();
     }
 
-    /** Where its engine stood when it stopped; null before. */
+    /** Returns a summary of the engine's final state, or null until the engine has stopped. */
     public @Nullable ServerSummary summary() {
         return summary;
     }
@@ -275,10 +279,10 @@ public final class Host {
     }
 
     /**
-     * Closes everything, whatever fails on the way, and throws the first failure. A second call does nothing.
+     * Closes all resources, even if some fail to close, and throws the first failure. A second call does nothing.
      *
-     * @param kind     "server" or "member", for the message.
-     * @param onClosed run when all is closed, also after a failure.
+     * @param kind "server" or "member", for the error message.
+     * @param onClosed runs when everything is closed, also after a failure.
      */
     public synchronized void close(final String kind, final Runnable onClosed) {
         if (isClosing) {

@@ -21,22 +21,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which data directory a host may start on. With the wrong one it would promise the same space twice, vote twice, or begin with
- * nothing. {@link #open} has the refusals that files tell; {@link #requireNothingLost} and {@link #requireSound} have those that take a server's
- * journal and its replayed state.
+ * Checks that a host may start on a data directory. On the wrong one, it would reserve the same space twice, vote
+ * twice, or start with an empty state. {@link #open} has the checks that need only the files;
+ * {@link #requireNothingLost} and {@link #requireSound} check a server's journal and replayed state.
  *
  * <pre>
- *   journal.lock, journal.mark   who owns it, its cluster, the level of its rules
- *   journal, snapshots           the state of a server; of a member, its own copy
- *   cluster, archive             what a member's consensus module remembers; the recorded log and its snapshots
- *   limits.conf                  the limits that it was written with: {@link LimitsFile}
- *   given-away                   its state has gone to others
- *   member-number                whose it is; outside the folders that are copied to other members
- *   cluster/diverged             its state is not the log's; goes when that folder is replaced
+ *   journal.lock, journal.mark   owning process, cluster ID and feature level
+ *   journal, snapshots           a server's state, or a member's local copy
+ *   cluster, archive             a member's consensus state; the recorded log and its snapshots
+ *   limits.conf                  the limits that the state was written with: {@link LimitsFile}
+ *   given-away                   marks a state that was handed over to other servers
+ *   member-number                the member's ID; outside the directories that are copied to other members
+ *   cluster/diverged             marks a state that does not match the log; removed with its directory
  * </pre>
  */
 public final class HostDirectory {
-    /** What to do with a member whose state is not that of a majority. */
+    /** Advice for the operator of a member whose state differs from the majority's. */
     public static final String DIVERGED_ADVICE =
             "reseed it from the other members with 'stowage cluster replace-member', or start it with"
                     + " only its configuration and secrets in the data directory";
@@ -49,15 +49,16 @@ public final class HostDirectory {
     private HostDirectory() {}
 
     /**
-     * Takes the directory of a host, which is created if it is not there.
+     * Locks and validates a host's data directory, creating it if missing.
      *
-     * @param opened keeps the lock, also where the directory is refused.
-     * @throws ServerException                            if the host must not go on with it; the message names the way.
-     * @throws io.stowage.server.journal.JournalException if it is in use, cannot be written, or is of a newer release.
+     * @param opened receives the lock, even if the directory is then refused.
+     * @throws ServerException if the host must not use the directory; the message gives the remedy.
+     * @throws io.stowage.server.journal.JournalException if it is in use, is not writable, or was written by a newer
+     *     release.
      */
     static JournalDirectoryLock open(final HostContext<?> ctx, final ResourceStack opened) {
         final Path directory = ctx.directory();
-        // The lock comes first: nothing else may be touched in a directory of another process.
+        // Lock first: nothing may be touched in a directory that another process is using.
         final JournalDirectoryLock lock = opened.keep(
                 JournalDirectoryLock.acquire(directory, ctx.journal().epochClock()));
         requireNotGivenAway(directory);
@@ -72,7 +73,7 @@ public final class HostDirectory {
         return lock;
     }
 
-    /** Refuses a server's journal that has lost what was acknowledged; before anything is made of it. */
+    /** Throws if a server's journal has lost acknowledged commands. Call before the journal is used. */
     public static void requireNothingLost(final Path directory, final Journal journal) {
         if (journal.lostSinceClose()) {
             throw new ServerException("the journal in " + directory + " ends at position "
@@ -82,7 +83,10 @@ public final class HostDirectory {
         }
     }
 
-    /** Refuses the state that a server has replayed, before it writes anything. */
+    /**
+     * Throws if a server's replayed state is invalid or contradicts its settings, or if the disk is too full. Call
+     * before the server writes anything.
+     */
     public static void requireSound(final StandaloneServer.Context ctx, final Engine engine) {
         final Path directory = ctx.directory();
         if (engine.position() > 0 && !engine.isStarted()) {
@@ -101,25 +105,28 @@ public final class HostDirectory {
         requireSpace(directory, ctx.journal().minFreeBytes());
     }
 
-    /** Whether a member, or a backup of a cluster, has its state there: true where a log of the cluster is known. */
+    /** Returns whether the directory holds the replicated log of a member or of a cluster backup. */
     public static boolean hasClusterState(final Path directory) {
         return has(directory, "cluster/recording.log");
     }
 
-    /** Whether a server that stands alone, or the journal of a member, has its state there: true where there is a journal or a snapshot. */
+    /** Returns whether the directory holds a journal or snapshots, of either a standalone server or a member. */
     public static boolean hasServerState(final Path directory) {
         return has(directory, "journal") || has(directory, "snapshots");
     }
 
-    /** Notes that others go on with the state; nothing else of the directory changes. */
+    /**
+     * Marks the state as handed over to other servers, so that no host starts on it. Nothing else in the directory
+     * changes.
+     */
     public static void giveAway(final Path directory, final String to) throws IOException {
         DurableFiles.replace(directory.resolve(GIVEN_AWAY), to + "\n");
     }
 
     /**
-     * Makes a directory a member's.
+     * Records which member owns the directory.
      *
-     * @throws ServerException if it cannot be written.
+     * @throws ServerException if the file cannot be written.
      */
     public static void keepMemberNumber(final Path directory, final int member) {
         final Path file = directory.resolve(MEMBER_NUMBER);
@@ -130,7 +137,7 @@ public final class HostDirectory {
         }
     }
 
-    /** The member that last ran on a directory; none if no member did, or its file cannot be read. */
+    /** Returns the ID of the member that last ran on the directory; empty if none did or the file is unreadable. */
     public static OptionalInt memberNumber(final Path directory) {
         try {
             return OptionalInt.of(Integer.parseInt(
@@ -140,7 +147,10 @@ public final class HostDirectory {
         }
     }
 
-    /** Keeps a member from another start on this state. A failure is only reported, for the member stops in any case. */
+    /**
+     * Writes a marker that prevents a member from restarting on this state. A failure is only logged, because the
+     * member stops anyway.
+     */
     public static void markDiverged(final Path directory, final String what) {
         final Path mark = directory.resolve(DIVERGED);
         try {
@@ -181,7 +191,7 @@ public final class HostDirectory {
         }
     }
 
-    /** A directory of no cluster yet becomes this one's; that of another is refused. */
+    /** Assigns an unclaimed directory to the cluster. Throws if it belongs to another cluster. */
     private static void claimForCluster(final Path directory, final JournalDirectoryLock lock, final UUID cluster) {
         final UUID found = new UUID(lock.mark().clusterHigh(), lock.mark().clusterLow());
         if (found.equals(new UUID(0, 0))) {
@@ -198,7 +208,10 @@ public final class HostDirectory {
         }
     }
 
-    /** Under another number its votes and its log could count twice. A directory without a number, or without what a member remembers, is nobody's. */
+    /**
+     * Throws if the directory belongs to another member, whose votes and log could then count twice. A directory
+     * without a member ID or without consensus state has no owner.
+     */
     private static void requireNotOfOtherMember(final Path directory, final int member) {
         final Path file = directory.resolve(MEMBER_NUMBER);
         if (!Files.exists(file) || !(has(directory, "cluster") || has(directory, "archive"))) {
@@ -232,7 +245,10 @@ public final class HostDirectory {
                 "this member stopped because its state cannot be trusted: " + what + " (" + mark + ')');
     }
 
-    /** A mapped file that finds no block takes the process down, and the first batch of a run is written before anything is reserved. */
+    /**
+     * Throws if the disk has too little free space. Writing to a mapped file on a full disk crashes the process, and
+     * the first batch of a run is written before any space is reserved.
+     */
     private static void requireSpace(final Path directory, final long neededBytes) {
         final long free;
         try {

@@ -18,10 +18,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes what a host itself writes into the log. One frame at a time, at 0 of {@link #buffer()}, until the next one.
+ * Encodes the entries that a host itself writes to the log. Each frame is at offset 0 of {@link #buffer()}, and is
+ * valid until the next one is encoded.
  *
- * <p>All members of a cluster must write the same bytes, also those that run a program with a newer schema while it is rolled from
- * member to member: they are those of the schema's first version, whatever fields were appended since.
+ * <p>All members must write identical bytes, even during a rolling upgrade to a newer schema. Their frames therefore
+ * use each message's original layout, without fields appended later.
  */
 public final class HostEntryFrames {
     /** Session of the host's own entries. */
@@ -30,7 +31,7 @@ public final class HostEntryFrames {
     /** Means all sessions, in {@code SessionClosed}. */
     public static final long ALL_SESSIONS = 0;
 
-    /** Version of the schema that these frames are of. */
+    /** The schema version written in the frame headers. */
     private static final int VERSION = 1;
 
     private static final int SECOND_VERSION = 2;
@@ -56,15 +57,14 @@ public final class HostEntryFrames {
     private final RaiseChunkIdsEncoder raiseChunkIds = new RaiseChunkIdsEncoder();
     private final ChunksHeardEncoder chunksHeard = new ChunksHeardEncoder();
 
-    /** Holds no frame yet. */
     public HostEntryFrames() {}
 
-    /** Where frames are encoded. */
+    /** Returns the buffer that holds the last encoded frame. */
     public DirectBuffer buffer() {
         return buffer;
     }
 
-    /** The first entry of a log: length of the frame, bytes. */
+    /** Encodes the first entry of a log, and returns its length in bytes. */
     public int clusterStart(final long clusterHigh, final long clusterLow, final long seed) {
         writeHeader(ClusterStartEncoder.TEMPLATE_ID, START_BLOCK_LENGTH);
         start.wrap(buffer, HEADER_LENGTH)
@@ -75,11 +75,12 @@ public final class HostEntryFrames {
     }
 
     /**
-     * A cluster that existed before starts with an empty state. Written by a server or member that is alone, in the schema that it has.
+     * Encodes the entry with which an existing cluster restarts from an empty state. Only one host writes it, so it
+     * uses the current schema version.
      *
-     * @param firstNewChunk above all ids that the cluster has ever given.
-     * @param ems           extent managers that have to report first.
-     * @return length of the frame, bytes.
+     * @param firstNewChunk an ID above all chunk IDs that the cluster has ever assigned.
+     * @param ems the extent managers that must report first.
+     * @return the frame length in bytes.
      */
     public int startAfresh(final long firstNewChunk, final int[] ems) {
         afresh.wrapAndApplyHeader(buffer, 0, header).firstNewChunk(firstNewChunk);
@@ -90,7 +91,7 @@ public final class HostEntryFrames {
         return HEADER_LENGTH + afresh.encodedLength();
     }
 
-    /** Time passes: length of the frame, bytes. */
+    /** Encodes a tick, which advances the engine's time, and returns its length in bytes. */
     public int tick(final long sequence) {
         writeHeader(TickEncoder.TEMPLATE_ID, TICK_BLOCK_LENGTH);
         tick.wrap(buffer, HEADER_LENGTH).sequence(sequence);
@@ -98,10 +99,10 @@ public final class HostEntryFrames {
     }
 
     /**
-     * The log is decided by other rules from here on. The message is of the schema's second version.
+     * Encodes the entry that raises the feature level for the rest of the log. It uses schema version 2.
      *
-     * @param level of {@link io.stowage.engine.state.RulesLevel}.
-     * @return length of the frame, bytes.
+     * @param level the new {@link io.stowage.engine.state.RulesLevel}.
+     * @return the frame length in bytes.
      */
     public int raiseLevel(final int level, final int release) {
         final int blockLength = FirstBlock.length(RaiseLevelDecoder.class);
@@ -112,10 +113,11 @@ public final class HostEntryFrames {
     }
 
     /**
-     * Ids that were given after the state was copied are not given again. Written by a server that stands alone, in the schema that it has.
+     * Encodes the entry that skips chunk IDs, so that IDs assigned after a backup are not reused. Only a standalone
+     * server writes it, so it uses the current schema version.
      *
-     * @param firstNewChunk id from which on new ones are given.
-     * @return length of the frame, bytes.
+     * @param firstNewChunk the lowest ID for new chunks.
+     * @return the frame length in bytes.
      */
     public int raiseChunkIds(final long firstNewChunk) {
         raiseChunkIds.wrapAndApplyHeader(buffer, 0, header).firstNewChunk(firstNewChunk);
@@ -123,10 +125,11 @@ public final class HostEntryFrames {
     }
 
     /**
-     * Chunks were heard. Written by a server that stands alone, in the schema that it has.
+     * Encodes the set of chunks that sent a keepalive. Only a standalone server writes it, so it uses the current
+     * schema version.
      *
-     * @param words with a bit for each row of a chunk.
-     * @return length of the frame, bytes.
+     * @param words a bit set indexed by chunk row.
+     * @return the frame length in bytes.
      */
     public int chunksHeard(final long[] words, final int count) {
         final ChunksHeardEncoder.WordsEncoder each =
@@ -137,7 +140,7 @@ public final class HostEntryFrames {
         return HEADER_LENGTH + chunksHeard.encodedLength();
     }
 
-    /** Longest frame of {@link #chunksHeard}, bytes. */
+    /** Returns the maximum length in bytes of a {@link #chunksHeard} frame. */
     public static int chunksHeardLength(final int chunks) {
         return HEADER_LENGTH
                 + ChunksHeardEncoder.BLOCK_LENGTH
@@ -146,10 +149,10 @@ public final class HostEntryFrames {
     }
 
     /**
-     * A session ended.
+     * Encodes the end of a session.
      *
-     * @param sessionId of it; {@link #ALL_SESSIONS}.
-     * @return length of the frame, bytes.
+     * @param sessionId the session, or {@link #ALL_SESSIONS}.
+     * @return the frame length in bytes.
      */
     public int sessionClosed(final long sessionId) {
         writeHeader(SessionClosedEncoder.TEMPLATE_ID, CLOSED_BLOCK_LENGTH);

@@ -15,9 +15,10 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that says how much the engine held at most that last ran on a data directory. With other limits a journal gives another state,
- * for other commands are refused: so a start with new ones first saves the state by those that are written here, and the tools replay
- * by them wherever the server's configuration lies. Any thread.
+ * Reads and writes {@code limits.conf}, which records the limits of the engine that last ran on a data directory.
+ * Replaying a journal with other limits gives a different state, because different commands are refused. A server with
+ * new limits therefore first takes a snapshot using the recorded ones, and tools replay with them without needing the
+ * server's configuration. Thread-safe.
  */
 public final class LimitsFile {
     private static final String NAME = "limits.conf";
@@ -25,16 +26,15 @@ public final class LimitsFile {
 
     private LimitsFile() {}
 
-    /** Where it stands: the file, there or not; its lines are keys of the configuration file with their values. */
+    /** Returns the path of the file, which may not exist. It has the format of the configuration file. */
     public static Path of(final Path directory) {
         return directory.resolve(NAME);
     }
 
     /**
-     * Reads it.
+     * Returns the recorded limits, or null if the file does not exist.
      *
-     * @return the limits; null if no server has written any.
-     * @throws ServerException if the file is there and cannot be used.
+     * @throws ServerException if the file is unreadable or invalid.
      */
     public static @Nullable Limits read(final Path directory) {
         final Path file = of(directory);
@@ -60,7 +60,7 @@ public final class LimitsFile {
     }
 
     /**
-     * Writes it, unless it says the same already.
+     * Writes the limits, unless the file already has them.
      *
      * @throws ServerException if it cannot be written.
      */

@@ -11,20 +11,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pins the thread that applies commands and locks the engine's memory. What the kernel refuses is said and costs nothing but speed.
- * Thread-safe.
+ * Pins the engine thread and locks the engine's memory. If the kernel refuses, a warning is logged and only performance
+ * suffers. Thread-safe.
  */
 public final class MachineSetup {
     private static final Logger LOGGER = LoggerFactory.getLogger(MachineSetup.class);
 
     private final MachineSettings settings;
 
-    /** Does nothing yet. */
     public MachineSetup(final MachineSettings settings) {
         this.settings = settings;
     }
 
-    /** Keeps the tables from being swapped out, if that is wanted; to be called once they are loaded. */
+    /** Locks the engine's tables in memory, if configured. Call after they are loaded. */
     public void lockMemory(final Engine engine) {
         if (!settings.lockMemory()) {
             return;
@@ -47,7 +46,7 @@ public final class MachineSetup {
         LOGGER.info("{} bytes of tables are locked in memory", locked);
     }
 
-    /** Pins the calling thread, if that is wanted. */
+    /** Pins the calling thread to the configured CPUs, if any. */
     public void pinThread() {
         if (settings.cpus().isEmpty()) {
             return;

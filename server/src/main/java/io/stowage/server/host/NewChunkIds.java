@@ -4,25 +4,31 @@ import io.stowage.engine.Engine;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** Where the ids of new chunks begin in a state that does not know all that were given: one that is restored, or started afresh. */
+/**
+ * Chooses the first ID for new chunks after a restore or a restart from an empty state, when some assigned IDs may be
+ * unknown.
+ */
 public final class NewChunkIds {
     private static final long EPOCH_2020_MS = 1_577_836_800_000L;
 
-    /** A jump takes at most one of so many parts of the ids that are left: about two million now, and thousands of jumps leave plenty. */
+    /**
+     * The random jump is at most the number of remaining IDs divided by this. That is about two million, and thousands
+     * of jumps still leave plenty.
+     */
     private static final int PARTS = 1_024;
 
     private NewChunkIds() {}
 
     /**
-     * Above the clock and above all that the state has given, by a random distance. The clock alone would repeat ids where one copy is restored twice within
-     * minutes, or where it is set back.
+     * Returns an ID a random distance above both the clock-based ID and all IDs that the engine has assigned. The clock
+     * alone would repeat IDs if it is set back, or if one backup is restored twice within minutes.
      */
     public static long first(final Engine engine, final long timeMs, final RandomGenerator random) {
         final long least = Math.max(byClock(timeMs), Integer.toUnsignedLong(engine.nextChunkId()));
         return least + 1 + random.nextLong(Math.max(1, (Integer.MAX_VALUE - least) / PARTS));
     }
 
-    /** Seconds since 2020, which no count of chunks reaches. */
+    /** Returns the seconds since 2020, a number that sequentially assigned chunk IDs do not reach. */
     public static long byClock(final long timeMs) {
         return Math.clamp(TimeUnit.MILLISECONDS.toSeconds(timeMs - EPOCH_2020_MS), 1, Integer.MAX_VALUE);
     }

@@ -7,19 +7,20 @@ import io.stowage.server.UpgradePolicy;
 import io.stowage.server.journal.JournalDirectoryLock;
 
 /**
- * Raises the level of the rules, always in this order: first the directory's mark, then the entry in the log. So an older program refuses
- * the directory before it meets rules that it does not know.
+ * Raises the feature level, first in the directory's mark file and then by an entry in the log. An older release
+ * therefore refuses the directory before it meets rules that it does not know.
  *
- * <p>A host agrees to the level that its {@link UpgradePolicy} says, and the level rises once everybody agrees:
+ * <p>Each host accepts the level that its {@link UpgradePolicy} allows, and the level rises once all hosts accept it:
  *
  * <ul>
- *   <li>A server has nobody to ask, and raises it at its start: {@link #raiseAlone}. So does the member that makes a new cluster's first
- *       snapshot from a copy.
- *   <li>Members tell their level with each hash of their state. When all have told a higher one at the same position
- *       ({@code AgreedLevels}), the leader puts {@code RaiseMembers} into the cluster's log, and each member answers it by {@link #raise}.
+ *   <li>A standalone server raises it at startup with {@link #raiseAlone}. So does the member that creates a new
+ *       cluster's first snapshot from a copy.
+ *   <li>Members report their level with each state hash. When all have reported a higher one at the same position
+ *       ({@code AgreedLevels}), the leader appends {@code RaiseMembers} to the replicated log, and each member applies
+ *       that by calling {@link #raise}.
  * </ul>
  *
- * Belongs to the thread that applies the log.
+ * <p>Confined to the thread that applies the log.
  */
 public final class RulesUpgrade {
     /** Writes {@code RaiseLevel} into the host's log. */
@@ -38,12 +39,18 @@ public final class RulesUpgrade {
         this.engine = engine;
     }
 
-    /** Marks the level of a state that was just loaded: it may have come from another directory. */
+    /**
+     * Writes the feature level of a newly loaded state to the mark file, because the state may come from another
+     * directory.
+     */
     public void markLoaded() {
         lock.level(engine.level());
     }
 
-    /** Raises the level to what this host agrees to. Returns the level that is in force once the entry is applied. */
+    /**
+     * Raises the feature level as far as this host's policy allows. Returns the level in force once the entry is
+     * applied.
+     */
     public int raiseAlone(final Entry entry) {
         final int level = policy.agreedLevel(engine.level());
         raise(level, RulesLevel.release(level), entry);
@@ -51,9 +58,9 @@ public final class RulesUpgrade {
     }
 
     /**
-     * Raises the level, unless it is as high already: false then.
+     * Raises the feature level. Returns false if it is already at least that high.
      *
-     * @throws UnknownLevelException if this program does not know it.
+     * @throws UnknownLevelException if this release does not know the level.
      */
     public boolean raise(final int level, final int release, final Entry entry) {
         if (level > RulesLevel.NEWEST) {

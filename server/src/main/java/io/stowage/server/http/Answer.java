@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** What a request is answered with. A large page is kept compressed, and unpacked piece by piece for a caller that wants it plain. */
+/**
+ * An HTTP response. A large body can be stored gzipped, and is then decompressed incrementally for clients that do not
+ * accept gzip.
+ */
 public final class Answer {
     private final int code;
     private final String contentType;
@@ -22,7 +25,7 @@ public final class Answer {
     private final boolean isGzip;
     private final List<Map.Entry<String, String>> headers;
 
-    /** The body is not copied. */
+    /** Creates a response without copying the body. */
     public Answer(final int code, final String contentType, final byte[] body, final boolean isGzip) {
         this(code, contentType, body, isGzip, List.of());
     }
@@ -40,12 +43,12 @@ public final class Answer {
         this.isGzip = isGzip;
     }
 
-    /** Of plain text. */
+    /** Creates a plain-text response. */
     public static Answer text(final int code, final String text) {
         return new Answer(code, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8), false);
     }
 
-    /** Of a text, which it keeps compressed. */
+    /** Creates a response that stores the text gzipped. */
     public static Answer compressed(final int code, final String contentType, final String text) {
         final ByteArrayOutputStream body = new ByteArrayOutputStream();
         try (GZIPOutputStream stream = new GZIPOutputStream(body)) {
@@ -56,7 +59,7 @@ public final class Answer {
         return new Answer(code, contentType, body.toByteArray(), true);
     }
 
-    /** The same with a further header, whose value must not come from a caller. */
+    /** Returns a copy with an additional header, whose value must not come from a client. */
     public Answer with(final String name, final String value) {
         final List<Map.Entry<String, String>> more = new ArrayList<>(headers);
         more.add(Map.entry(name, value));
@@ -67,7 +70,7 @@ public final class Answer {
         return code;
     }
 
-    /** Its headers, in the order in which they are sent. */
+    /** Returns the response headers, in the order in which they are sent. */
     List<Map.Entry<String, String>> headers(final boolean acceptsGzip) {
         final List<Map.Entry<String, String>> all = new ArrayList<>();
         all.add(Map.entry("Content-Type", contentType));
@@ -87,7 +90,7 @@ public final class Answer {
         return isGzip && !acceptsGzip ? new GZIPInputStream(stored) : stored;
     }
 
-    /** The last four bytes of gzip tell it. */
+    /** Returns the uncompressed length, from the last four bytes of the gzip data. */
     private long unpackedLength() {
         return Integer.toUnsignedLong(
                 ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN).getInt(body.length - Integer.BYTES));

@@ -28,27 +28,30 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
-/** One request and its answer. Never blocks; belongs to the thread of the port. */
+/** An HTTP connection that serves one request. Non-blocking, and confined to the listener thread. */
 final class Connection extends SimpleChannelInboundHandler<HttpObject> {
-    /** For the whole request, and for each pause in taking the answer. */
+    /** The timeout for receiving the whole request, and for each pause while the client reads the response. */
     static final long IDLE_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** For the whole answer. */
+    /** The timeout for sending the whole response. */
     static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(60);
 
     static final int MAX_HEAD_BYTES = 16 << 10;
 
     private static final int PIECE_BYTES = 64 << 10;
 
-    /** In this order. */
+    /** The phases of a connection, in order. */
     enum State {
-        /** The request has not come in full. */
+        /** The request has not been fully received. */
         ASKING,
-        /** Its page is being made, or waits for its turn. */
+        /** The response is being rendered, or is queued for rendering. */
         WAITING,
-        /** The caller takes the answer. */
+        /** The response is being sent. */
         SENDING,
-        /** All is sent. The caller closes first: closing over unread bytes would reset the connection, and lose the answer. */
+        /**
+         * The response has been sent, and the client should close first: closing with unread input would reset the
+         * connection and lose the response.
+         */
         ENDING
     }
 
@@ -58,7 +61,10 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     private final Consumer<Connection> onRequest;
     private final Consumer<String> log;
 
-    /** Health checks written by hand end their lines with LF alone. That is safe where no second request is read. */
+    /**
+     * Accepts lines that end in a bare LF, as handwritten health checks send. That is safe because no second request is
+     * read.
+     */
     private final RequestDecoder decoder = new RequestDecoder(
             new HttpDecoderConfig()
                     .setMaxInitialLineLength(MAX_HEAD_BYTES)
@@ -74,7 +80,10 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
     private long movedNs;
     private long answeredNs;
 
-    /** Calls {@code onRequest} once the head is complete or malformed: {@link #request()} tells which. */
+    /**
+     * Creates a connection that calls {@code onRequest} once the request head is complete or malformed. In the latter
+     * case, {@link #request()} is null.
+     */
     Connection(
             final SocketChannel channel,
             final NanoClock clock,
@@ -106,7 +115,10 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         onRequest.accept(this);
     }
 
-    /** The decoder limits the request line and the headers separately. */
+    /**
+     * Returns whether the head is valid HTTP/1 and within the total size limit. The decoder only limits the request
+     * line and the headers separately.
+     */
     private static boolean isWellFormed(final HttpRequest head) {
         int bytes = head.method().name().length() + head.uri().length();
         for (final Map.Entry<String, String> field : head.headers()) {
@@ -154,12 +166,12 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    /** Whether the socket has taken the last piece, and there is another. */
+    /** Returns whether the previous piece of the body has been written and more remains. */
     boolean isReadyToSend() {
         return isReadyToSend && isOpen();
     }
 
-    /** One piece, so that a fast reader of a large page keeps nobody waiting. */
+    /** Sends one piece of the body, so that a fast reader of a large page does not delay other clients. */
     void send() {
         isReadyToSend = false;
         try {
@@ -228,7 +240,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
                 && (nowNs - movedNs >= IDLE_NS || (state == State.SENDING && nowNs - answeredNs >= ANSWER_NS));
     }
 
-    /** Waits for its caller, and has no answer to lose. */
+    /** Returns whether the connection is only waiting for its client, and has no response in progress. */
     boolean isQuiet() {
         return state == State.ASKING || state == State.ENDING;
     }
@@ -241,7 +253,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         return caller;
     }
 
-    /** Null before it has come, and where it is malformed. */
+    /** Returns the request, or null if it is incomplete or malformed. */
     @Nullable
     Request request() {
         return request;
@@ -251,7 +263,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
         return request == null ? "" : request.path();
     }
 
-    /** When it was accepted, or last took something of its answer. */
+    /** Returns when the connection was accepted, or last made progress in sending its response. */
     long movedNs() {
         return movedNs;
     }

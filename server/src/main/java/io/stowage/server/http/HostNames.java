@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The names by which a browser may ask. A page of the internet can point its own name at this machine (DNS rebinding), and then read what
- * is served here; its requests still carry that name as {@code Host}. An address cannot be pointed elsewhere, so each is taken.
+ * An allow-list for the {@code Host} header, which protects against DNS rebinding. A malicious website can point its
+ * own name at this machine to read these pages, but its requests still carry that name. IP addresses cannot be rebound,
+ * so all are allowed.
  */
 public final class HostNames {
     private static final Pattern HOST = Pattern.compile("(\\[[0-9a-f:.]+]|[^:,\\[\\]]+?)\\.?(:\\d{1,5})?");
@@ -17,12 +18,12 @@ public final class HostNames {
 
     private final Set<String> names;
 
-    /** These besides {@code localhost} and addresses. Case and ports do not count. */
+    /** Allows the given names, in addition to {@code localhost} and IP addresses. Case and ports are ignored. */
     public HostNames(final Collection<String> names) {
         this.names = names.stream().map(HostNames::nameOf).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** False also where it names no host, or several. */
+    /** Returns whether the request has exactly one {@code Host}, and that is allowed. */
     public boolean allow(final Request request) {
         final String name = nameOf(request.header("host"));
         return !name.isEmpty() && (names.contains(name) || ALWAYS.matcher(name).matches());

@@ -51,7 +51,7 @@ public final class HttpPipeline {
         channel.pipeline().addLast(decoder, encoder, new Rules(encoder), handler);
     }
 
-    /** Whether a connection carries HTTP. */
+    /** Returns whether the HTTP handlers are installed on a connection. */
     public static boolean isInstalled(final Channel channel) {
         return channel.pipeline().get(Rules.class) != null;
     }
@@ -68,7 +68,7 @@ public final class HttpPipeline {
     private static final class Rules extends ChannelDuplexHandler {
         private final Encoder encoder;
 
-        /** Of the request that is answered next. */
+        /** The method of the request that is answered next. */
         private @Nullable HttpMethod method;
 
         Rules(final Encoder encoder) {

@@ -12,22 +12,23 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves pages, one request a connection, on one thread that never waits for a caller. Any method reads: HAProxy checks with OPTIONS.
+ * A read-only HTTP server with one request per connection, whose thread never blocks on a client. Every method is
+ * treated as a read, because HAProxy checks with OPTIONS.
  *
- * <p>A newcomer is never refused, for only its request tells whether it is the supervisor. Where places run out, the address that holds the
- * most gives up the connection that has stood still longest.
+ * <p>A new connection is never refused, since it may be a supervisor's health check. At a limit, the address with the
+ * most connections loses the one that has been idle longest.
  *
- * <p>The socket is bound at once. Netty is loaded on the port's own thread at the first connection, or after ten seconds, so that it takes no
- * processor time from the server's start. Until then connections wait in the backlog.
+ * <p>The socket is bound immediately. Netty is loaded on the listener thread at the first connection, or after ten
+ * seconds, so that it does not slow the server's startup. Until then, connections wait in the backlog.
  */
 public final class HttpPort implements AutoCloseable {
-    /** Connections that have not asked yet, or have their answer. */
+    /** The limit on connections that have not sent their request yet, or have received their response. */
     static final int MAX_QUIET = 512;
 
-    /** Answers that are kept for callers who are still reading. */
+    /** The limit on responses held in memory for clients that are still reading. */
     static final int MAX_SENDING = 16;
 
-    /** Requests that wait for one slow page. */
+    /** The limit on requests waiting for one slow page. */
     static final int MAX_WAITING = 32;
 
     static final int MAX_WAITING_OF_CALLER = 8;
@@ -43,11 +44,11 @@ public final class HttpPort implements AutoCloseable {
     private volatile boolean isClosed;
 
     /**
-     * Listens, and serves until it is closed.
+     * Binds the address, and serves until closed.
      *
-     * @param name   of its threads.
-     * @param routes by their exact paths.
-     * @param log    takes a line about callers that were cut off or broke off, once a minute at most.
+     * @param name the name prefix of the server's threads.
+     * @param routes the routes, by exact path.
+     * @param log receives at most one line per minute about failed or evicted connections.
      */
     public HttpPort(
             final String name,
@@ -68,7 +69,7 @@ public final class HttpPort implements AutoCloseable {
         thread.start();
     }
 
-    /** Where it listens. */
+    /** Returns the bound address. */
     public InetSocketAddress address() {
         return address;
     }
@@ -91,7 +92,7 @@ public final class HttpPort implements AutoCloseable {
         }
     }
 
-    /** The port is free when this returns. */
+    /** Stops the server, and waits until the port is released. */
     @Override
     public void close() {
         isClosed = true;

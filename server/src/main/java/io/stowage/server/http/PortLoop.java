@@ -39,12 +39,17 @@ import java.util.function.Predicate;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
-/** The event loop of an {@link HttpPort}: routes its requests, and enforces its limits after each turn. */
+/**
+ * The event loop of an {@link HttpPort}. It routes requests, and enforces the connection limits after each iteration.
+ */
 final class PortLoop {
-    /** Far fewer than there are places: a request that has come is read before its connection is the oldest. */
+    /**
+     * Far below the connection limit, so that a request is read before its connection becomes the oldest and is
+     * evicted.
+     */
     private static final int ACCEPTS_PER_TURN = 16;
 
-    /** The kernel would otherwise keep megabytes for a caller that does not read. */
+    /** The send buffer size. The kernel would otherwise buffer megabytes for a client that does not read. */
     private static final int SOCKET_BYTES = 128 << 10;
 
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -62,7 +67,7 @@ final class PortLoop {
     private long nextComplaintNs;
     private long untoldCount;
 
-    /** On the thread that will serve. */
+    /** Creates the loop. Call on the thread that will run it. */
     PortLoop(final Map<String, Route> routes, final NanoClock clock, final Consumer<String> log) {
         this.routes = routes;
         this.clock = clock;
@@ -70,7 +75,7 @@ final class PortLoop {
         nextComplaintNs = clock.nanoTime();
     }
 
-    /** Serves a socket that is bound already, until it is told to stop and woken. */
+    /** Serves a bound socket until {@code isStopped} is true and the loop is woken. */
     void serve(final ServerSocketChannel socket, final BooleanSupplier isStopped) {
         try {
             register(socket);
@@ -78,7 +83,7 @@ final class PortLoop {
                 try {
                     turn();
                 } catch (final RuntimeException | OutOfMemoryError e) {
-                    // That may pass, and must not make this thread spin.
+                    // The failure may be temporary. Pause, so that this thread does not spin.
                     complain("cannot accept connections: " + e);
                     LockSupport.parkNanos(TICK_NS);
                 }
@@ -93,7 +98,7 @@ final class PortLoop {
         }
     }
 
-    /** From any thread. */
+    /** Wakes the loop from its wait for I/O. Thread-safe. */
     void wakeUp() {
         loop.wakeup();
     }
@@ -108,7 +113,7 @@ final class PortLoop {
                         ChannelOption.RECVBUF_ALLOCATOR,
                         new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_PER_TURN))
                 .handler(new ChannelInboundHandlerAdapter() {
-                    // As when the process has no file descriptor left. Netty then pauses accepting.
+                    // For example, when file descriptors run out. Netty then pauses accepting.
                     @Override
                     public void exceptionCaught(final ChannelHandlerContext context, final Throwable error) {
                         complain("cannot accept connections: " + error);
@@ -166,7 +171,7 @@ final class PortLoop {
         }
     }
 
-    /** Null: the answer comes later. */
+    /** Returns the immediate response to a request, or null after queuing it for a worker thread. */
     private @Nullable Answer route(final Connection connection) {
         final Request request = connection.request();
         if (request == null) {
@@ -217,7 +222,7 @@ final class PortLoop {
         }
     }
 
-    /** Hands a step to the thread of the port. */
+    /** Schedules a task on the listener thread. */
     private void later(final Runnable step) {
         made.add(step);
         wakeUp();

@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of a request; a body is never read.
+ * The head of an HTTP request; the body is never read.
  *
- * @param path    decoded, and without a slash at its end.
- * @param query   as it came; empty where there is none.
- * @param headers by their names in lower case; the values of a repeated one are joined by commas.
+ * @param path the decoded path, without a trailing slash.
+ * @param query the raw query string, or an empty string.
+ * @param headers the headers by lower-case name, with repeated values joined by commas.
  */
 public record Request(String method, String path, String query, Map<String, String> headers) {
-    /** Null where the target is no URI. */
+    /** Creates a request, or returns null if the target is not a valid URI. */
     static @Nullable Request of(
             final String method, final String uri, final Iterable<Map.Entry<String, String>> fields) {
         final Map<String, String> headers = new HashMap<>();
@@ -40,12 +40,12 @@ public record Request(String method, String path, String query, Map<String, Stri
         }
     }
 
-    /** By its name in lower case; empty where there is none. */
+    /** Returns the header with the given lower-case name, or an empty string if it is absent. */
     public String header(final String name) {
         return headers.getOrDefault(name, "");
     }
 
-    /** The first value of a parameter of the query, decoded as a form's; empty where there is none. */
+    /** Returns the first value of a query parameter, form-decoded, or an empty string if it is absent. */
     public String parameter(final String name) {
         return Stream.of(query.split("&", -1))
                 .filter(pair -> pair.startsWith(name + '='))

@@ -7,20 +7,20 @@ import io.netty.handler.codec.http.HttpRequestDecoder;
 import java.util.List;
 
 /**
- * Netty's decoder, which can be told that no more requests are taken. What still comes is read and dropped: a socket that is closed with unread
- * bytes is reset, and a client that is still sending would never see its response.
+ * An HTTP request decoder that can switch to discarding its input. The input must still be read: closing a socket with
+ * unread bytes resets it, and a client that is still sending would never see its response.
  */
 public final class RequestDecoder extends HttpRequestDecoder {
     private long droppableBytes;
     private boolean isDropping;
 
-    /** The connection is closed once more than {@code droppableBytes} have been dropped. */
+    /** Creates a decoder that closes the connection once it has discarded more than {@code droppableBytes}. */
     public RequestDecoder(final HttpDecoderConfig limits, final long droppableBytes) {
         super(limits);
         this.droppableBytes = droppableBytes;
     }
 
-    /** Decodes nothing from now on. */
+    /** Discards all further input. */
     public void dropTheRest() {
         isDropping = true;
     }

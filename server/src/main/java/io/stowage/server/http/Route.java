@@ -4,30 +4,33 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What answers at one path.
+ * The handler of one HTTP path.
  *
- * @param atOnce     runs on the thread of the port, and must never wait. Null: the page has to be made.
- * @param page       runs on a thread of its own, for one request after the other.
- * @param maxWaiting requests for the page, with the one that it is being made for.
+ * @param atOnce runs on the listener thread and must not block; it returns null if {@code page} must run.
+ * @param page renders the response on the route's worker thread, one request at a time.
+ * @param maxWaiting the limit on requests for the worker, including the one in progress.
  */
 public record Route(
         Function<Request, ? extends @Nullable Answer> atOnce, Function<Request, Answer> page, int maxWaiting) {
-    /** Answers at once, on the thread of the port: it must never wait. */
+    /** Creates a route whose handler runs on the listener thread, and must not block. */
     public static Route quick(final Function<Request, Answer> page) {
         return new Route(page, page, 0);
     }
 
-    /** Answers on a thread of its own, one request after the other, so that only one such page is being made at a time. */
+    /** Creates a route whose handler runs on its own worker thread, one request at a time. */
     public static Route slow(final Function<Request, Answer> page) {
         return new Route(request -> null, page, HttpPort.MAX_WAITING);
     }
 
-    /** A slow one for which nobody queues: while it is being made, others get 503. */
+    /** Creates a slow route without a queue: while one request is being handled, others get 503. */
     public static Route costly(final Function<Request, Answer> page) {
         return new Route(request -> null, page, 1);
     }
 
-    /** The same, unless there is an answer at once: a refusal, or a page that was kept. What was added last is asked first. */
+    /**
+     * Returns a route that first tries a non-blocking handler, such as an access check or a cache, and continues with
+     * this route if that returns null. The handler added last runs first.
+     */
     public Route unless(final Function<Request, @Nullable Answer> first) {
         return new Route(
                 request -> {
@@ -38,7 +41,7 @@ public record Route(
                 maxWaiting);
     }
 
-    /** The same with a further header on all its answers. */
+    /** Returns a route that adds a header to all of this route's responses. */
     public Route with(final String name, final String value) {
         return new Route(
                 request -> {

@@ -1,16 +1,16 @@
 package io.stowage.server.ingress;
 
-/** What the way in wants to know of the journal. */
+/** The journal's position and free space, as needed to accept or refuse incoming requests. */
 public interface JournalState {
-    /** Whether commands can be taken: false while the disk is nearly full. */
+    /** Returns whether commands can be accepted; false while the disk is nearly full. */
     boolean hasSpace();
 
-    /** Free space that the journal wants to see on its disk, bytes. */
+    /** Returns the free space that the journal requires on its disk. */
     long neededBytes();
 
-    /** Free space on its disk when it was last looked at, bytes. */
+    /** Returns the free space on the journal's disk at the last check. */
     long freeBytes();
 
-    /** Where the log ends: position, bytes. */
+    /** Returns the position of the end of the log, in bytes. */
     long position();
 }

@@ -6,8 +6,9 @@ import java.util.Arrays;
 import org.agrona.DirectBuffer;
 
 /**
- * Keepalives that change nothing: they are answered at once, and the log is told now and then who was heard. So a quiet fleet writes a quiet log. Belongs to the
- * server's thread; allocates nothing after construction.
+ * Answers keepalives that change nothing without logging them, so that idle chunks hardly grow the log. Their senders
+ * are collected in a bit set, which the caller logs periodically. Confined to the server thread; does not allocate
+ * after construction.
  */
 public final class QuietRequests {
     private final Engine engine;
@@ -15,7 +16,6 @@ public final class QuietRequests {
     private final long[] heard;
     private int wordCount;
 
-    /** Nobody was heard yet. */
     public QuietRequests(final Engine engine, final ReplySink replies, final int maxChunks) {
         this.engine = engine;
         this.replies = replies;
@@ -23,10 +23,10 @@ public final class QuietRequests {
     }
 
     /**
-     * Answers a command that does not belong into the log.
+     * Answers a command if it is a keepalive that need not be logged.
      *
-     * @param buffer holding the frame, which has passed the screen.
-     * @return false where it does belong there; nothing was done then.
+     * @param buffer holds the validated frame.
+     * @return false, having done nothing, if the command must be logged.
      */
     public boolean answers(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
         final int chunk = engine.answerQuietly(sessionId, buffer, offset, length, replies);
@@ -39,17 +39,20 @@ public final class QuietRequests {
         return true;
     }
 
-    /** Who was heard and is not told yet: a bit for each row of a chunk, from the lowest; {@link #wordCount()} of them. */
+    /**
+     * Returns the chunks that have sent a keepalive since the set was last cleared, as a bit set indexed by chunk row.
+     * Its first {@link #wordCount()} words are in use.
+     */
     public long[] heard() {
         return heard;
     }
 
-    /** How many words there are: 0: nobody was heard. */
+    /** Returns the number of words in use in the bit set, or 0 if it is empty. */
     public int wordCount() {
         return wordCount;
     }
 
-    /** The log has been told. */
+    /** Clears the bit set, after it has been added to the log. */
     public void told() {
         Arrays.fill(heard, 0, wordCount, 0);
         wordCount = 0;

@@ -18,8 +18,8 @@ import io.stowage.server.session.SessionSupervisor;
 import org.agrona.DirectBuffer;
 
 /**
- * Polls one subscription: session messages go to the {@link SessionAdapter}, requests that pass the screen into the batch, all
- * others are answered or counted. Belongs to the server's thread; a steady-state poll allocates nothing.
+ * Polls one Aeron subscription. Session messages go to the {@link SessionAdapter} and valid requests into the batch;
+ * everything else is refused, or dropped and counted. Confined to the server thread; does not allocate in steady state.
  */
 public final class RequestAdapter implements ControlledFragmentHandler {
     private final Origin origin;
@@ -35,7 +35,7 @@ public final class RequestAdapter implements ControlledFragmentHandler {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final RefusalFrame refusal = new RefusalFrame();
     private long nowNs;
-    /** Never read: a field that is written keeps the reads ahead from being optimised away. */
+    /** Never read. Writing it keeps the JIT from removing the prefetching reads. */
     @SuppressWarnings("UnusedVariable")
     private int touched;
 
@@ -43,9 +43,9 @@ public final class RequestAdapter implements ControlledFragmentHandler {
     private long refusedCount;
 
     /**
-     * An adapter of one subscription.
+     * Creates the adapter for one subscription.
      *
-     * @param quiet answers what does not belong into the log.
+     * @param quiet answers the requests that need not be logged.
      */
     public RequestAdapter(
             final Origin origin,
@@ -69,33 +69,39 @@ public final class RequestAdapter implements ControlledFragmentHandler {
     }
 
     /**
-     * Takes what has arrived, as far as the batch has room.
+     * Processes received fragments while the batch has space, and returns their number.
      *
-     * @param fragmentLimit at most so many fragments.
-     * @param now           time of the loop, nanoseconds.
+     * @param fragmentLimit the maximum number of fragments.
+     * @param now the main loop's current time, in nanoseconds.
      */
     public int poll(final Subscription subscription, final int fragmentLimit, final long now) {
         nowNs = now;
         return subscription.controlledPoll(pieces, fragmentLimit);
     }
 
-    /** Forgets an image that is gone. May be called from Aeron's handlers. */
+    /**
+     * Frees the reassembly buffer of a lost image, and notifies the session supervisor. May be called from Aeron's
+     * handlers.
+     */
     public void onImageLost(final Image image) {
         assembler.freeSessionBuffer(image.sessionId());
         supervisor.onImageLost(origin, image.sessionId());
     }
 
-    /** Frames that nobody could be answered for. */
+    /** Returns the number of frames dropped because no reply could be sent. */
     public long droppedCount() {
         return droppedCount;
     }
 
-    /** Requests that were answered without a place in the log. */
+    /** Returns the number of requests refused before they reached the log. */
     public long refusedCount() {
         return refusedCount;
     }
 
-    /** Pieces of a frame are kept only for who has a session; whoever asks for one does so in frames that need no pieces. */
+    /**
+     * Reassembles fragmented frames only for open sessions, and drops other fragments. Handshake frames are never
+     * fragmented.
+     */
     private Action onPiece(final DirectBuffer buffer, final int offset, final int length, final Header aeronHeader) {
         if ((aeronHeader.flags() & FrameDescriptor.UNFRAGMENTED) != FrameDescriptor.UNFRAGMENTED) {
             final Session session = origin.sessionOf(aeronHeader.sessionId());
@@ -117,8 +123,7 @@ public final class RequestAdapter implements ControlledFragmentHandler {
             droppedCount++;
             return Action.CONTINUE;
         }
-        // Each cache line comes from the processor that wrote it: those of a usual request are asked for now, and
-        // waited for together.
+        // Prefetch the cache lines of a typical request from the CPU that wrote them, so that the misses overlap.
         touched = buffer.getByte(offset + (length >> 1)) ^ buffer.getByte(offset + length - 1);
         header.wrap(buffer, offset);
         if (header.schemaId() == MessageHeaderDecoder.SCHEMA_ID && SessionAdapter.takes(header.templateId())) {

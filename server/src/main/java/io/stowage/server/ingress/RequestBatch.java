@@ -10,9 +10,9 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What one turn of the loop has taken in, in the order of arrival. A command is copied once, out of Aeron's term buffer into the
- * journal's open batch, in the journal's format: from there it is written as it is, and applied. A query is kept apart, with
- * the place between the commands where it arrived.
+ * The requests received in one duty cycle, in order of arrival. A command is copied once, from Aeron's term buffer into
+ * the journal's open batch, from where it is both written and applied. Queries are stored separately, each with its
+ * position among the commands:
  *
  * <pre>
  *  a query
@@ -29,8 +29,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  |                      Frame, padded to 8                      ...
  * </pre>
  *
- * <p>The time of the log is what the clock showed when the loop last looked at it, and never runs backwards, whatever the clock does.
- * Belongs to the server's thread; allocates nothing after construction.
+ * <p>All commands of a batch have the timestamp of the last {@link #readClock}. Confined to the server thread; does not
+ * allocate after construction.
  */
 public final class RequestBatch implements RequestSink {
     private static final int NO_FLAGS = 0;
@@ -39,16 +39,15 @@ public final class RequestBatch implements RequestSink {
     private static final int SESSION_OFFSET = PLACE_OFFSET + Integer.BYTES;
     private static final int FRAME_OFFSET = SESSION_OFFSET + Long.BYTES;
 
-    /** Takes the requests of a batch, in the order of their arrival. */
+    /** Receives the requests of a batch, in order of arrival. */
     public interface Handler {
         /**
-         * A command.
+         * Handles a command.
          *
-         * @param sessionId that sent it; 0 for the host.
+         * @param sessionId the sender's session, or 0 for the host.
          */
         void onCommand(long sessionId, DirectBuffer buffer, int offset, int length);
 
-        /** A query. */
         void onQuery(long sessionId, DirectBuffer buffer, int offset, int length);
     }
 
@@ -62,10 +61,10 @@ public final class RequestBatch implements RequestSink {
     private long timestampMs;
 
     /**
-     * An empty batch.
+     * Creates an empty batch.
      *
-     * @param appender    of the journal that commands go into.
-     * @param timestampMs of the log so far, ms since 1970.
+     * @param appender the journal appender that receives the commands.
+     * @param timestampMs the log's latest timestamp, in epoch milliseconds.
      */
     public RequestBatch(
             final JournalAppender appender, final EpochClock clock, final long timestampMs, final int maxRequests) {
@@ -78,9 +77,10 @@ public final class RequestBatch implements RequestSink {
     }
 
     /**
-     * Brings the time of the log up to date. A batch has one time: it must be empty.
+     * Updates the timestamp for the next commands. The batch must not contain any.
      *
-     * @param mayGoBack whether the log takes a clock that was set back; else its time stands still until the clock is there again.
+     * @param mayGoBack whether log time follows a clock that was set back; otherwise it stays constant until the clock
+     *     catches up.
      */
     public void readClock(final boolean mayGoBack) {
         if (commandCount > 0) {
@@ -96,7 +96,10 @@ public final class RequestBatch implements RequestSink {
                 && queriesEnd + queryLength(length) <= queries.capacity();
     }
 
-    /** Whether a command of the host fits, which is not bound by their number: false if it has to wait for the next batch. */
+    /**
+     * Returns whether one of the host's own entries fits into the batch. The limit on the number of requests does not
+     * apply to these.
+     */
     public boolean hasSpace(final int length) {
         return appender.fits(length);
     }
@@ -122,22 +125,21 @@ public final class RequestBatch implements RequestSink {
         queryCount++;
     }
 
-    /** How many requests there are. */
+    /** Returns the number of commands and queries. */
     public int requestCount() {
         return commandCount + queryCount;
     }
 
-    /** How many of them go into the log. */
     public int commandCount() {
         return commandCount;
     }
 
-    /** Time of the log, which the commands in this batch have: ms since 1970. */
+    /** Returns the timestamp of this batch's commands, in epoch milliseconds. */
     public long timestampMs() {
         return timestampMs;
     }
 
-    /** Hands out all requests, in the order of their arrival. */
+    /** Passes all requests to the handler, in order of arrival. */
     public void forEach(final Handler handler) {
         final DirectBuffer commands = appender.batchBuffer();
         final int end = commandsEnd();
@@ -160,7 +162,7 @@ public final class RequestBatch implements RequestSink {
         }
     }
 
-    /** Forgets everything; the commands must be committed. */
+    /** Empties the batch. Its commands must have been committed. */
     public void clear() {
         queriesEnd = 0;
         queryCount = 0;

@@ -15,20 +15,20 @@ import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
 
 /**
- * Looks at a frame of an open session before it may enter the log: is it a request of this protocol, for this cluster, from
- * whom it says, and may they send it? What is inside the request is the engine's to judge. Looks at nothing but the frame, the
- * speaker and its own settings, so that all members of a cluster judge alike. Belongs to the server's thread.
+ * Validates a session's request before it reaches the journal or engine: its protocol, length, cluster, sender and
+ * permission. The engine validates the content. The result depends only on the frame, the session's identity, the
+ * settings and the feature level, so all members agree. Confined to the server thread.
  */
 public final class RequestScreen {
     /** What is to be done with a frame. */
     public enum Verdict {
-        /** Goes into the log. */
+        /** A valid command, to be logged and applied. */
         COMMAND,
-        /** Is answered from the state. */
+        /** A valid query, to be answered from the state. */
         QUERY,
-        /** Is answered at once: the screen has result, reason and figures. */
+        /** An invalid request, to be refused with the validator's result, reason and values. */
         REFUSE,
-        /** Cannot be answered. */
+        /** A frame too short to reply to. */
         DROP
     }
 
@@ -40,7 +40,7 @@ public final class RequestScreen {
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandHeaderDecoder command = new CommandHeaderDecoder();
-    /** Block of a keepalive that every version has: chunks may be older than this server. */
+    /** The keepalive block length common to all versions, because chunks may be older than this server. */
     private static final int LEAST_KEEP_ALIVE_LENGTH = FirstBlock.length(KeepAliveDecoder.class);
 
     private final Authorisation authorisation;
@@ -55,7 +55,6 @@ public final class RequestScreen {
     private long expected;
     private long found;
 
-    /** A screen of one host. */
     public RequestScreen(
             final Authorisation authorisation,
             final long clusterHigh,
@@ -67,13 +66,16 @@ public final class RequestScreen {
         this.maxFrameLength = maxFrameLength;
     }
 
-    /** For a member of a cluster: it knows no command of a level that is not in force, just as an older member beside it. */
+    /**
+     * Treats commands above the active feature level as unknown, so that this member behaves like an older one in the
+     * same cluster. Returns this.
+     */
     public RequestScreen atLevel(final IntSupplier inForce) {
         level = inForce;
         return this;
     }
 
-    /** Looks at a frame: what is to be done with it. */
+    /** Validates a frame, and returns what to do with it. */
     public Verdict check(final Speaker speaker, final DirectBuffer buffer, final int offset, final int length) {
         if (length < ANSWERABLE_LENGTH) {
             return Verdict.DROP;
@@ -101,27 +103,27 @@ public final class RequestScreen {
         return checkSender(speaker, templateId, buffer, offset);
     }
 
-    /** To be returned with a refusal: number of the last frame that was not dropped. */
+    /** Returns the correlation ID of the last frame that was not dropped. */
     public long correlationId() {
         return correlationId;
     }
 
-    /** Why the last frame was refused: its result code. */
+    /** Returns the result code of the last refusal. */
     public ResultCode result() {
         return result;
     }
 
-    /** What stands behind the result. */
+    /** Returns the detailed reason for the last refusal. */
     public Reason reason() {
         return reason;
     }
 
-    /** Figure of the reason. */
+    /** Returns the expected value to report with the last refusal. */
     public long expected() {
         return expected;
     }
 
-    /** Figure of the reason. */
+    /** Returns the actual value to report with the last refusal. */
     public long found() {
         return found;
     }
@@ -148,7 +150,7 @@ public final class RequestScreen {
             if (header.blockLength() < LEAST_KEEP_ALIVE_LENGTH) {
                 return refuse(ResultCode.MALFORMED, Reason.TRUNCATED, LEAST_KEEP_ALIVE_LENGTH, header.blockLength());
             }
-            // The one command that names the chunk that speaks a second time.
+            // A keepalive repeats the chunk ID in its body, so check that one too.
             named = buffer.getInt(offset + KEPT_ALIVE_OFFSET, CommandHeaderDecoder.BYTE_ORDER);
         }
         if (!speaker.maySpeakFor(named)) {

@@ -2,15 +2,15 @@ package io.stowage.server.ingress;
 
 import org.agrona.DirectBuffer;
 
-/** Takes requests that have passed the screen. */
+/** Receives validated requests. */
 public interface RequestSink {
-    /** Whether a request fits, be it a command or a query: false if it has to wait. */
+    /** Returns whether a command or query of this length can be added now. */
     boolean hasRoom(int length);
 
     /**
-     * Adds a command; it must fit.
+     * Adds a command, which must fit.
      *
-     * @param sessionId that sent it; 0 for the host.
+     * @param sessionId the sender's session, or 0 for the host.
      */
     void addCommand(long sessionId, DirectBuffer source, int offset, int length);
 

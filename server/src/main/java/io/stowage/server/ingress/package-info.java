@@ -1,8 +1,8 @@
 /**
- * What comes in: from an Aeron image to a batch of requests that are worth a place in the log.
+ * The inbound path, from an Aeron image to a batch of validated requests.
  *
- * <p>A frame is looked at once, here: anything short, foreign, unknown or not allowed is answered or dropped before the
- * journal sees it. Belongs to the server's one thread; only the server's loop uses it.
+ * <p>Each frame is validated once, here. One that is truncated, unknown, unauthorised or for another cluster is refused
+ * or dropped before it reaches the journal. Confined to the server thread.
  */
 @NullMarked
 package io.stowage.server.ingress;

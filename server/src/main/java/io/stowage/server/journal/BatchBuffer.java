@@ -14,8 +14,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A batch while it is put together, outside the cycle file: so an abort costs nothing, a fault of the mapping can only strike
- * during a commit, and the checksum reads warm memory. Single-threaded, allocates nothing after construction.
+ * Assembles a journal batch outside the cycle file. An abort therefore costs nothing, a fault of the file mapping can
+ * occur only during a commit, and the checksum reads cached memory. Not thread-safe; does not allocate after
+ * construction.
  */
 final class BatchBuffer {
     private static final int CACHE_LINE_LENGTH = 64;
@@ -44,12 +45,12 @@ final class BatchBuffer {
                 && JournalLayout.entryLength(commandLength) <= buffer.capacity() - length;
     }
 
-    /** Longest command that fits into an empty batch, in bytes. */
+    /** Returns the length in bytes of the longest command that fits into an empty batch. */
     int maxEntryLength() {
         return buffer.capacity() - BATCH_HEADER_LENGTH - ENTRY_HEADER_LENGTH;
     }
 
-    /** Adds an entry, which must fit, and returns its position. */
+    /** Adds an entry, which must fit, and returns the log position after it. */
     long append(
             final long sessionId,
             final int flags,
@@ -68,7 +69,7 @@ final class BatchBuffer {
         return position();
     }
 
-    /** Writes the header, after which {@link #bytes()} is the batch. */
+    /** Writes the batch header and checksum. */
     void complete() {
         buffer.putInt(JournalLayout.MAGIC_OFFSET, JournalLayout.MAGIC_AND_VERSION, ByteOrder.LITTLE_ENDIAN);
         buffer.putLong(JournalLayout.START_POSITION_OFFSET, startPosition, ByteOrder.LITTLE_ENDIAN);
@@ -98,7 +99,7 @@ final class BatchBuffer {
         return buffer;
     }
 
-    /** The batch, once it is {@linkplain #complete() complete}: what remains in the buffer. */
+    /** Returns a buffer whose remaining bytes are the batch. Call {@link #complete()} first. */
     ByteBuffer bytes() {
         return bytes.limit(length).position(0);
     }

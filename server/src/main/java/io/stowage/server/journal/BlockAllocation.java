@@ -19,8 +19,9 @@ import org.agrona.LangUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Allots and frees blocks of a file without writing them: {@code fallocate(2)}. Where the system or the file system has none,
- * it says so and does nothing. Constants of the Linux headers {@code fcntl.h}, {@code falloc.h} and {@code errno.h}.
+ * Allocates and frees a file's disk blocks without writing them, using {@code fallocate(2)}. If the system or file
+ * system lacks it, the methods do nothing and return false. The constants are from Linux's {@code fcntl.h},
+ * {@code falloc.h} and {@code errno.h}.
  */
 final class BlockAllocation {
     private static final int O_RDWR = 2;
@@ -44,27 +45,27 @@ final class BlockAllocation {
     private BlockAllocation() {}
 
     /**
-     * Allots the blocks of a range, which reads as zeros where nothing was written; a file that is shorter grows.
+     * Allocates the blocks of a range, extending the file if necessary. Unwritten parts read as zeros.
      *
-     * @return false if that is not supported here.
+     * @return false if this is not supported.
      * @throws NoBlocksException if there is no space left.
-     * @throws IOException       if the file cannot be opened, or the file system refuses, as by a quota.
+     * @throws IOException if the file cannot be opened or the file system refuses, for example because of a quota.
      */
     static boolean allocate(final Path file, final long offset, final long length) throws IOException {
         return call(file, ALLOCATE, offset, length);
     }
 
     /**
-     * Gives back the blocks of a range, which reads as zeros afterwards; the length of the file stays.
+     * Frees the blocks of a range by punching a hole, without changing the file's length.
      *
-     * @return false if that is not supported here.
+     * @return false if this is not supported.
      * @throws IOException if the file system fails.
      */
     static boolean free(final Path file, final long offset, final long length) throws IOException {
         return call(file, PUNCH_HOLE_AND_KEEP_SIZE, offset, length);
     }
 
-    /** As {@link #allocate}, from offset 0, but the length of the file stays. */
+    /** Allocates blocks from offset 0 like {@link #allocate}, but without changing the file's length. */
     static boolean allocateBeyondEnd(final Path file, final long length) throws IOException {
         return call(file, KEEP_SIZE, 0, length);
     }
@@ -116,7 +117,7 @@ final class BlockAllocation {
         return (int) ERRNO.get(state, 0L);
     }
 
-    // Calling the system is what this class is for; whoever starts the program allows it by --enable-native-access.
+    // Native calls are the purpose of this class. The launcher allows them with --enable-native-access.
     @SuppressWarnings("restricted")
     private static @Nullable MethodHandle find(
             final String name, final FunctionDescriptor descriptor, final Linker.Option... options) {

@@ -8,8 +8,8 @@ import net.openhft.chronicle.core.io.ReferenceOwner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the block of a cycle file that the writer comes to next mapped before it is there, and the one that it left unmapped, both by the
- * {@link JournalHelper}. The writer's own is held as long as it is in it.
+ * Maps the next block of a cycle file before the writer reaches it, and unmaps old blocks, both on the
+ * {@link JournalHelper} thread. The writer's current block always stays mapped.
  */
 final class BlocksAhead {
     private final ReferenceOwner owner = ReferenceOwner.temporary("stowage-journal-blocks");
@@ -23,20 +23,23 @@ final class BlocksAhead {
     private @Nullable MappedBlock ahead;
     private long asked;
 
-    /** What is to be done with each block, once it is mapped, is done by the helper too. */
+    /** Creates the mapper. The worker thread also calls {@code onMapped} for each newly mapped block. */
     BlocksAhead(final JournalHelper helper, final long blockBytes, final Consumer<MappedBlock> onMapped) {
         this.helper = helper;
         this.blockBytes = blockBytes;
         this.onMapped = onMapped;
     }
 
-    /** The writer is in a new file, at its beginning; nothing of another one is held. */
+    /** Switches to the start of a new file. The blocks of the previous one must have been released. */
     void in(final MappedFile cycleFile) {
         file = cycleFile;
         asked = 0;
     }
 
-    /** The writer is so far. Beyond the middle of a block the next one is asked for, at a later call where the helper is busy. */
+    /**
+     * Reports the writer's offset. Past the middle of a block, this requests the next one, unless the worker is busy; a
+     * later call then retries.
+     */
     void at(final long offset) {
         final long wanted = (offset + blockBytes / 2) / blockBytes;
         if (wanted > asked && !helper.isBusy()) {
@@ -45,7 +48,7 @@ final class BlocksAhead {
         }
     }
 
-    /** The block that the writer comes to now; it waits for it where it is not mapped yet. */
+    /** Returns the block that contains the offset, waiting for it to be mapped if necessary. */
     MappedBlock enter(final long offset) throws IOException {
         helper.finish();
         if (ahead == null || !ahead.contains(offset)) {
@@ -59,7 +62,7 @@ final class BlocksAhead {
         try {
             map();
         } catch (final IOException | RuntimeException | Error unmapped) {
-            // The writer asks again when it is there, and then it matters.
+            // The writer retries when it reaches the block, and handles a failure then.
         }
     }
 
@@ -72,13 +75,16 @@ final class BlocksAhead {
         onMapped.accept(next);
     }
 
-    /** The block after the writer's, or the writer's own; null where none is mapped yet. By the helper, or while it has nothing to do. */
+    /**
+     * Returns the most recently mapped block, which is the writer's or the next one, or null. Call on the worker
+     * thread, or while that is idle.
+     */
     @Nullable
     MappedBlock newest() {
         return ahead;
     }
 
-    /** Lets go of what is held. Not while the helper is busy with something else than this. */
+    /** Releases the mapped blocks. Call on the worker thread, or while that is idle. */
     void release() {
         release(behind);
         release(ahead);

@@ -6,12 +6,12 @@ final class ChronicleSettings {
 
     /** Must be called before any Chronicle class is loaded. Keeps the user's values, except for the disk monitor. */
     static void apply() {
-        // Reports to a third party, and a banner.
+        // Disable third-party telemetry and the startup banner.
         setUnlessSet("chronicle.analytics.disable", "true");
         setUnlessSet("chronicle.announcer.disable", "true");
         // The appender checks free space, and the monitor's thread needs a library that the build excludes.
         System.setProperty("chronicle.disk.monitor.disable", "true");
-        // Its msync(MS_ASYNC) does nothing on Linux but load a native library: the appender forces.
+        // On Linux, Chronicle's msync(MS_ASYNC) only loads a native library. The appender flushes instead.
         setUnlessSet("mappedFile.defaultSyncMode", "NONE");
     }
 

@@ -3,9 +3,9 @@ package io.stowage.server.journal;
 import java.nio.file.Path;
 
 /**
- * One cycle file of the journal.
+ * One file of the journal, which Chronicle Queue calls a cycle.
  *
- * @param cycle number, counted up over all runs of the journal without gaps.
- * @param path  of the file.
+ * @param cycle the file's sequence number, consecutive across all runs.
+ * @param path the file's path.
  */
 record CycleFile(int cycle, Path path) {}

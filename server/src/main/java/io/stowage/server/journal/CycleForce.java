@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
-/** Makes what was written durable. A seam, so that tests can count and fail it. */
+/** Flushes the journal's files to disk. It is an interface so that tests can count flushes and inject failures. */
 interface CycleForce {
-    /** The operating system's own. */
+    /** The real implementation. */
     CycleForce SYSTEM = new CycleForce() {
         @Override
         public void file(final FileChannel channel) throws IOException {
@@ -19,7 +19,9 @@ interface CycleForce {
         }
     };
 
-    /** Forces the bytes of a file, whether written or mapped, which Linux does not tell apart; and of its metadata what is needed to read them. */
+    /**
+     * Flushes a file's data and the metadata needed to read it. On Linux, this includes writes through memory mappings.
+     */
     void file(FileChannel channel) throws IOException;
 
     /** Forces the entries of a directory. */

@@ -3,16 +3,16 @@ package io.stowage.server.journal;
 import java.nio.ByteOrder;
 
 /**
- * What is in one cycle file.
+ * The result of scanning one cycle file.
  *
- * @param batches       good ones from the start of the file on.
- * @param startPosition of the first batch; 0 if there is none.
- * @param endPosition   after the last good batch; 0 if there is none.
- * @param endOffset     in the file, where the next batch would begin.
- * @param tornBytes     from there to the last byte that is not zero, without an end marker.
- * @param validFollows  whether a valid batch lies behind something that is not one.
- * @param sealed        whether an end marker stands at the end and nothing after it.
- * @param reason        why the walk ended, if not at a regular end.
+ * @param batches the number of consecutive valid batches from the start of the file.
+ * @param startPosition the log position of the first batch, or 0 if there is none.
+ * @param endPosition the log position after the last valid batch, or 0 if there is none.
+ * @param endOffset the file offset at which the next batch would begin.
+ * @param tornBytes the bytes from there to the last non-zero byte, excluding an end marker.
+ * @param validFollows whether a valid batch follows invalid data.
+ * @param sealed whether the file ends exactly with an end marker.
+ * @param reason why the scan stopped, if not at a regular end.
  */
 record CycleScan(
         CycleFile file,
@@ -24,10 +24,10 @@ record CycleScan(
         boolean validFollows,
         boolean sealed,
         String reason) {
-    /** What Chronicle writes behind its end marker: 0xC3, then "EOF". */
+    /** The bytes that Chronicle writes after its end marker: 0xC3, then "EOF". */
     private static final int END_TEXT = 0x464F_45C3;
 
-    /** Reads the whole file, checksums and all, and what lies behind the good batches. */
+    /** Scans a whole file, verifying checksums and examining the data after the last valid batch. */
     static CycleScan scan(final CycleFile file) {
         try (MappedCycle cycle = new MappedCycle(file)) {
             final ExcerptCursor cursor = new ExcerptCursor(cycle);
@@ -47,7 +47,7 @@ record CycleScan(
                     state = cursor.look(position, true);
                 }
                 tail = TailSearch.behind(cycle, cursor, goodEnd);
-                // A live writer may have gone on meanwhile: then what was found is just the next batch.
+                // A live writer may have appended meanwhile, in which case the data found is simply the next batch.
                 if (tail.validFollows()) {
                     state = batches == 0 ? cursor.look(true) : cursor.look(position, true);
                 }
@@ -73,7 +73,9 @@ record CycleScan(
         }
     }
 
-    /** Reads the headers alone, as far as they are good; says nothing about what lies behind. */
+    /**
+     * Returns the log position after the last batch with a valid header. Checksums and any later data are not examined.
+     */
     static long endPosition(final CycleFile file) {
         try (MappedCycle cycle = new MappedCycle(file)) {
             final ExcerptCursor cursor = new ExcerptCursor(cycle);
@@ -86,7 +88,7 @@ record CycleScan(
         }
     }
 
-    /** Where the first batch begins, by its header alone; 0 if there is none. */
+    /** Returns the log position of the first batch from its header, or 0 if there is none. */
     static long startPosition(final CycleFile file) {
         try (MappedCycle cycle = new MappedCycle(file)) {
             final ExcerptCursor cursor = new ExcerptCursor(cycle);

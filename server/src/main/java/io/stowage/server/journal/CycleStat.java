@@ -5,16 +5,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What one file of a journal holds, from the headers of its batches, as far as they are good.
+ * Statistics of one journal file, from its batch headers up to the first invalid one.
  *
- * @param path             of the file.
- * @param bytes            length of the file.
- * @param entries          in all batches.
- * @param logBytes         of all entries.
- * @param firstPosition    where the first batch starts; 0 if there is none.
- * @param lastPosition     after the last entry; 0 if there is none.
- * @param firstTimestampMs of the first batch, in ms since 1970; 0 if there is none.
- * @param lastTimestampMs  of the last batch.
+ * @param path the file's path.
+ * @param bytes the file's length.
+ * @param entries the number of entries.
+ * @param logBytes the total length of the entries.
+ * @param firstPosition the log position of the first batch, or 0 if there is none.
+ * @param lastPosition the log position after the last entry, or 0 if there is none.
+ * @param firstTimestampMs the time of the first batch in epoch milliseconds, or 0 if there is none.
+ * @param lastTimestampMs the time of the last batch.
  */
 public record CycleStat(
         Path path,
@@ -31,7 +31,7 @@ public record CycleStat(
         return walk(file, Long.MAX_VALUE);
     }
 
-    /** Where a file begins; says nothing about what follows. */
+    /** Returns statistics that cover only the file's first batch. */
     static CycleStat ofFirstBatch(final CycleFile file) {
         return walk(file, 1);
     }

@@ -22,46 +22,50 @@ import org.agrona.UnsafeApi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the cycle files of one run, each a Chronicle Queue. Who does what:
+ * Writes the cycle files of one run, which form a Chronicle Queue with one excerpt per batch. The work is split over
+ * three threads, so that the caller's thread never allocates:
  *
  * <pre>
- *  thread                  does                                                    by                        the caller
- *  the caller's            writes, publishes and forces an excerpt                 MappedBlock, FileExcerpts
- *  stowage-journal-helper  begins a file with its first excerpt, and forces that   Chronicle, CycleForce     waits
- *  (JournalHelper)         allots blocks of the disk; ends a file                  BlockAllocation           waits
- *                          maps the next block of the file                         BlocksAhead               goes on
- *  stowage-journal-pages   brings the pages ahead into memory                      PageToucher               goes on
+ *  thread                  work                                        class                      the caller
+ *  the caller's            writes, publishes and flushes an excerpt    MappedBlock, FileExcerpts
+ *  stowage-journal-helper  creates a file with its first excerpt       Chronicle, CycleForce      waits
+ *                          preallocates disk blocks; finishes a file   BlockAllocation            waits
+ *                          maps the next block of the file             BlockPremapper             continues
+ *  stowage-journal-pages   pre-faults the pages ahead of the writer    PageToucher                continues
  * </pre>
  *
- * So the caller's thread allocates nothing. A {@link #commit} goes one of two ways, as the {@link SyncLevel} says:
+ * <p>The steps of a {@link #commit} depend on the {@link SyncLevel}:
  *
  * <pre>
- *                          mapped (PROCESS)                              forced (BATCH)
- *  1. before                                                             now and then zeros are written ahead
- *  2. the bytes            are copied into the mapping; written to the   are written to the file
- *                          file where it has no blocks of the disk yet
- *  3. the publishing word  is stored into the mapping                    is stored into the mapping
- *  4. after                pages ahead are asked for                     the file is forced; a new one's directory too
+ *                   PROCESS                                   BATCH
+ *  1. before                                                  occasionally write zeros ahead
+ *  2. content       copy into the mapping, or write to the    write to the file
+ *                   file if its blocks are not preallocated
+ *  3. header word   store into the mapping                    store into the mapping
+ *  4. after         request pre-faulting of the next pages    flush the file, and a new file's directory
  * </pre>
  *
- * <p>Chronicle makes the files, maps them, writes the first excerpt and the end marker. The excerpts between are written as it writes them, but without its
- * lock, its compare-and-swaps and its notes of the newest one, which cost more than the bytes and are for files with several writers. Its readers find the end
- * by walking there.
+ * <p>Chronicle creates and maps the files, and writes the first excerpt and the end marker. This class writes the other
+ * excerpts in Chronicle's format, but without its lock, compare-and-swaps and last-position records. Those serve
+ * multiple writers, and cost more than the data. Chronicle's readers find the end by scanning.
  *
- * <p>Chronicle takes the cycle from a clock; ours shows a day for each cycle and goes on only when we say so, so that a roll depends on the log alone.
- * One caller at a time.
+ * <p>Chronicle derives the cycle number from a clock. It gets an artificial one that advances by a day per
+ * {@link #roll}, so that rolling depends only on the log. Not thread-safe.
  */
 final class CycleWriter implements AutoCloseable {
-    /** Only the first excerpt of a file stands in Chronicle's index: the least that it takes, and so far apart that it covers all others. */
+    /**
+     * Chronicle's minimum index size. With the large spacing below, only the first excerpt of a file needs an index
+     * entry.
+     */
     private static final int INDEX_COUNT = 8;
 
     private static final int INDEX_SPACING = 1 << 24;
     private static final RollCycles ROLL_CYCLE = RollCycles.FAST_DAILY;
 
-    /** The kernel's own: it takes advice, and brings in memory, only in whole pages, which are longer on some processors. */
+    /** The kernel's page size, which varies between processors. Memory advice and pre-faulting work in whole pages. */
     static final int PAGE_LENGTH = UnsafeApi.pageSize();
 
-    /** How far ahead of the writer pages are in memory: tens of milliseconds of a loop at full speed. */
+    /** How far ahead of the writer pages are pre-faulted: tens of milliseconds at full throughput. */
     private static final long TOUCH_AHEAD_BYTES = 4 << 20;
 
     static {
@@ -76,7 +80,7 @@ final class CycleWriter implements AutoCloseable {
     private final ErrorHandler errorHandler;
     private final FileExcerpts fileExcerpts = new FileExcerpts();
     private final boolean isForced;
-    /** Both null where each excerpt is forced. */
+    /** Null, like {@code toucher}, if every commit is flushed. */
     private final @Nullable PageAdvice advice;
 
     private final @Nullable PageToucher toucher;
@@ -87,7 +91,7 @@ final class CycleWriter implements AutoCloseable {
     private final JournalHelper.Job endCycle = this::endCycle;
     private final JournalHelper.Job allot = this::allot;
     private final JournalHelper.Job forceFile = this::forceWholeFile;
-    /** The writer is in both, once something was written to the file. */
+    /** The current file. Null, like {@code block}, until its first excerpt is written. */
     private @Nullable FileChannel channel;
 
     private @Nullable MappedBlock block;
@@ -104,11 +108,11 @@ final class CycleWriter implements AutoCloseable {
     private long touchedEnd;
 
     /**
-     * A writer without a file yet.
+     * Creates a writer, whose first commit creates the first file.
      *
-     * @param canAllocate  whether the file system can allot blocks.
-     * @param advice       for the pages of the mapped way; null for the forced one, where they come with what is written.
-     * @param errorHandler takes what does not end the journal.
+     * @param canAllocate whether the file system can preallocate blocks.
+     * @param advice the memory advice for mapped writes, or null to write through the file and flush each commit.
+     * @param errorHandler receives non-fatal errors.
      */
     CycleWriter(
             final Path runDirectory,
@@ -185,7 +189,10 @@ final class CycleWriter implements AutoCloseable {
         }
     }
 
-    /** Has the pages ahead brought into memory, as far as they are mapped and have blocks, in the next block of the file too. */
+    /**
+     * Requests pre-faulting of the pages ahead that are mapped and preallocated, including those in the file's next
+     * block.
+     */
     private void touchAhead() {
         final long from = Math.max(touchedEnd, offset & -PAGE_LENGTH);
         final MappedBlock mapped = blockAt(from);
@@ -214,7 +221,7 @@ final class CycleWriter implements AutoCloseable {
         return next != null && next.contains(offset) ? next : null;
     }
 
-    /** Has the memory fetched that the next write goes to. */
+    /** Prefetches the memory for the next write into the CPU cache. */
     void prefetch() {
         final MappedBlock current = block;
         if (current != null && !isForced) {
@@ -222,25 +229,25 @@ final class CycleWriter implements AutoCloseable {
         }
     }
 
-    /** Offset up to which the file is known to have blocks of the disk. */
+    /** Returns the offset up to which the file's disk blocks are known to be allocated. */
     private long allottedEnd() {
         return canAllocate ? reservedEnd : 0;
     }
 
-    /** Makes durable what was written to the current cycle, and that its file is there. */
+    /** Flushes the current cycle file, and its directory if the file is new. */
     void forceFile() throws IOException {
         helper.await(forceFile);
     }
 
-    /** The next write goes into the next cycle. */
+    /** Finishes the current cycle file, so that the next commit starts a new one. */
     void roll() throws IOException {
         helper.await(endCycle);
         cycle++;
     }
 
     /**
-     * Allots blocks ahead of the writer, so that their lack is an error here and not a fault of the mapping. Where the file
-     * system cannot allot, nothing is reserved, and only the watch on its free space is left.
+     * Preallocates disk blocks ahead of the writer, so that a full disk causes an exception here rather than a fault in
+     * the mapping. Does nothing if the file system cannot preallocate, which leaves only the free space check.
      */
     void reserve(final long aheadBytes) throws IOException {
         if (channel != null && canAllocate) {
@@ -254,7 +261,9 @@ final class CycleWriter implements AutoCloseable {
         }
     }
 
-    /** Bytes that are reserved ahead of the writer; without end where none can be. */
+    /**
+     * Returns the bytes preallocated ahead of the writer, or {@link Long#MAX_VALUE} if preallocation is not available.
+     */
     long reserved() {
         if (!canAllocate) {
             return Long.MAX_VALUE;
@@ -262,12 +271,12 @@ final class CycleWriter implements AutoCloseable {
         return channel == null ? 0 : reservedEnd - offset;
     }
 
-    /** The thread beside the writer's, while the writer is open. */
+    /** Returns the background worker, which runs until the writer is closed. */
     JournalHelper helper() {
         return helper;
     }
 
-    /** The file of the current cycle, which is there once something was written to it. */
+    /** Returns the path of the current cycle file, which exists after its first commit. */
     Path path() {
         return JournalFiles.cyclePath(runDirectory, cycle);
     }
@@ -288,7 +297,7 @@ final class CycleWriter implements AutoCloseable {
         }
     }
 
-    /** Lets go of the files as they are, after a failure. */
+    /** Closes the files without sealing or flushing them, after a failure. */
     void abandon() throws IOException {
         closeThreads();
         closeChannel();
@@ -310,14 +319,13 @@ final class CycleWriter implements AutoCloseable {
         }
     }
 
-    // On the helper's thread
-    // ----------------------------------------------------------------------------------------------------
+    // The following methods run on the background worker's thread.
 
     private void beginCycle() throws IOException {
         appender.writeBytes(source);
         if (reservedEnd > 0) {
-            // Chronicle has put its end marker into the file before only now: with a large page around it that took
-            // blocks again.
+            // Chronicle has only now written the previous file's end marker, and a large page around it may have
+            // reallocated blocks.
             giveBack(JournalFiles.cyclePath(runDirectory, cycle - 1));
         }
         final MappedBytes written = (MappedBytes) bytes();
@@ -329,11 +337,11 @@ final class CycleWriter implements AutoCloseable {
         fileExcerpts.begin();
         isCycleNew = true;
         final FileChannel file = FileChannel.open(path(), StandardOpenOption.WRITE);
-        file.position(); // the JDK makes an object for a channel at its first use: here, and not on the writer's thread
+        file.position(); // a channel allocates on first use: do that here, not on the writer thread
         channel = file;
     }
 
-    /** Offset after what Chronicle may have put behind its excerpt. */
+    /** Returns the offset after an excerpt and any metadata that Chronicle has appended to it. */
     private long endAfter(final long excerptEnd) {
         try (MappedCycle mapped = new MappedCycle(new CycleFile(cycle, path()))) {
             final ExcerptCursor cursor = new ExcerptCursor(mapped);
@@ -374,19 +382,22 @@ final class CycleWriter implements AutoCloseable {
         blocks.release();
         if (channel != null) {
             unusedFrom = unusedFrom(offset);
-            // There Chronicle puts its end marker, once it is in the next cycle.
+            // Chronicle writes its end marker at this position when it starts the next cycle.
             bytes().writePosition(offset);
             giveBack(path());
             closeChannel();
         }
     }
 
-    /** Where nothing stands yet: behind the last excerpt comes Chronicle's end marker. */
+    /**
+     * Returns a page-aligned offset from which the file is unused, leaving a page for Chronicle's end marker after the
+     * last excerpt.
+     */
     static long unusedFrom(final long offset) {
         return BitUtil.align(offset, PAGE_LENGTH) + PAGE_LENGTH;
     }
 
-    /** Blocks that are kept cost space and nothing else: a file system that does not take them back is no reason to end. */
+    /** Frees a file's unused preallocated blocks. A failure only wastes space, so it is reported but not fatal. */
     private void giveBack(final Path file) {
         if (reservedEnd > unusedFrom) {
             try {

@@ -16,7 +16,7 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Walks over the excerpts of one cycle file. Each begins, 4-byte aligned, with Chronicle's word:
+ * Iterates over the excerpts of one cycle file. Each is 4-byte aligned, and starts with Chronicle's header word:
  *
  * <pre>
  *   0                   1                   2                   3
@@ -26,9 +26,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  +---------------------------------------------------------------+
  * </pre>
  *
- * <p>M: Chronicle's own (header, index pages), which is stepped over; N: not complete; both without a length: end marker; all
- * zero: nothing written yet. The writer publishes the word last, so that a complete word has its bytes behind it for anybody
- * who reads the same memory. Single-threaded.
+ * <p>M marks Chronicle's metadata (file header and index pages), which is skipped. N marks an incomplete excerpt. Both
+ * bits with length 0 are the end marker, and a zero word is unwritten space. The writer stores the word last, so a
+ * reader that sees a complete word also sees the content. Not thread-safe.
  */
 final class ExcerptCursor {
     static final int WORD_LENGTH = Integer.BYTES;
@@ -51,12 +51,17 @@ final class ExcerptCursor {
         this.buffer = cycle.buffer();
     }
 
-    /** Checks what stands at the cursor, which is not moved past a batch; any start position will do. */
+    /**
+     * Skips metadata and classifies the next excerpt, without moving past it. A batch may start at any log position.
+     */
     ExcerptState look(final boolean verifyChecksum) {
         return look(ANY_POSITION, verifyChecksum);
     }
 
-    /** Checks what stands at the cursor, which is not moved past a batch, and that it starts at the position. */
+    /**
+     * Skips metadata and classifies the next excerpt, without moving past it. A batch that does not start at the
+     * expected log position is damaged.
+     */
     ExcerptState look(final long expectedPosition, final boolean verifyChecksum) {
         while (true) {
             if (offset + WORD_LENGTH > cycle.length()) {
@@ -88,17 +93,17 @@ final class ExcerptCursor {
         }
     }
 
-    /** Moves to where an excerpt is known to begin, or to end. */
+    /** Moves to a known excerpt boundary. */
     void moveTo(final int excerptOffset) {
         offset = excerptOffset;
     }
 
-    /** Moves past the batch that was looked at. */
+    /** Moves past the batch that was last examined. */
     void advance() {
         offset = nextOffset;
     }
 
-    /** Of what was looked at: its Chronicle word. */
+    /** Returns the file offset of the current excerpt's header word. */
     int offset() {
         return offset;
     }
@@ -132,8 +137,9 @@ final class ExcerptCursor {
     }
 
     /**
-     * Where a search for valid batches behind the cursor begins: after the batch that should have been here, whether it is whole
-     * but was not published, or damaged with two lengths that agree. Its bytes do not count as something that follows.
+     * Returns the offset from which to search for valid batches after an invalid excerpt. It skips the current batch if
+     * that is complete but unpublished, or damaged but with consistent lengths, so that its content is not mistaken for
+     * a later batch.
      */
     int searchOffset() {
         final int start = offset + WORD_LENGTH;
@@ -148,7 +154,7 @@ final class ExcerptCursor {
         return agree || isBatchAt(start) ? start + BATCH_HEADER_LENGTH + claimed : start;
     }
 
-    /** Whether a whole batch with a correct checksum begins at an offset of the file. */
+    /** Returns whether a complete batch with a correct checksum starts at a file offset. */
     boolean isBatchAt(final int candidate) {
         if (candidate + BATCH_HEADER_LENGTH > cycle.length()
                 || (buffer.getInt(candidate, ByteOrder.LITTLE_ENDIAN) & MAGIC_MASK) != MAGIC) {

@@ -1,8 +1,8 @@
 package io.stowage.server.journal;
 
-/** What stands at a place of a cycle file. */
+/** The kind of content at an offset of a cycle file. */
 enum ExcerptState {
-    /** A batch, whole and as it was written. */
+    /** A complete, undamaged batch. */
     VALID,
 
     /** Nothing was written here yet, or the file ends. */
@@ -11,9 +11,9 @@ enum ExcerptState {
     /** Chronicle's end marker: the writer has moved on to the next cycle, or the file was sealed. */
     SEALED,
 
-    /** An excerpt that its writer has begun and not finished, which is normal only while the writer lives. */
+    /** A partly written excerpt, which is normal only while the writer is running. */
     INCOMPLETE,
 
-    /** Something else. */
+    /** Invalid data, such as a wrong length, checksum or position. */
     DAMAGED
 }

@@ -6,22 +6,21 @@ import java.nio.channels.FileChannel;
 import org.agrona.BitUtil;
 
 /**
- * Excerpts whose bytes go into the file by a write of their own; only the word that publishes them goes by the mapping. For files without blocks of the disk
- * ahead, because their lack is an ordinary error so; and for what is forced at once, because a page that a mapping made dirty is protected again by
- * each force, and costs a fault after it.
+ * Writes the content of excerpts with file writes rather than through the mapping; only the header word uses the
+ * mapping. This is used without preallocated blocks, so that a full disk is an ordinary error. It is also used when
+ * each batch is flushed, because a flush write-protects mapped pages and the next store faults.
  *
- * <p>A block that was allotted but never written changes the file's metadata when it is forced, which is another write to the disk, as long
- * as the first. So now and then a batch that is forced has some blocks behind it filled with zeros and forced along with it, and those after it find
- * theirs written.
+ * <p>Flushing a preallocated block for the first time also updates the file's metadata, which doubles the latency. The
+ * following blocks are therefore occasionally zeroed and flushed with a batch, so that later batches avoid this.
  *
- * <p>Writes and the mapping end in the same page cache: a reader of either sees the same. Single-threaded.
+ * <p>File writes and the mapping share the page cache, so readers see the same data. Not thread-safe.
  */
 final class FileExcerpts {
     private static final int PAGE_LENGTH = CycleWriter.PAGE_LENGTH;
 
     /**
-     * What is written at once the kernel keeps at once, and forces all of it for a dirty byte: a page is best for batches that are
-     * shorter than this, and this for others.
+     * The unit in which zeros are written for batches at least this long; shorter batches use one page. The kernel
+     * caches each write as a unit, and flushes all of it for one dirty byte.
      */
     private static final int LONG_PIECE_LENGTH = 4 * PAGE_LENGTH;
 
@@ -30,12 +29,12 @@ final class FileExcerpts {
     private final ByteBuffer zeros = ByteBuffer.allocateDirect(LONG_PIECE_LENGTH);
     private long zeroedEnd;
 
-    /** Another file is written to from now on. */
+    /** Resets the state for a new file. */
     void begin() {
         zeroedEnd = 0;
     }
 
-    /** Writes what remains in the buffer as the bytes of an excerpt. */
+    /** Writes the buffer's remaining bytes as the content of the excerpt at the given offset. */
     void write(final FileChannel channel, final long offset, final ByteBuffer content) throws IOException {
         long next = offset + ExcerptCursor.WORD_LENGTH;
         while (content.hasRemaining()) {
@@ -44,9 +43,9 @@ final class FileExcerpts {
     }
 
     /**
-     * Fills blocks behind an excerpt that is to be forced with zeros, where there are none.
+     * Zeroes some blocks after an excerpt that is about to be flushed, unless they are zeroed already.
      *
-     * @param allottedEnd offset up to which the file has blocks of the disk.
+     * @param allottedEnd the offset up to which the file's disk blocks are allocated.
      */
     void zeroAhead(final FileChannel channel, final long offset, final int length, final long allottedEnd)
             throws IOException {

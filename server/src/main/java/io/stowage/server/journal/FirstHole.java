@@ -3,19 +3,19 @@ package io.stowage.server.journal;
 import java.util.List;
 
 /**
- * Where the unbroken part of a journal ends. The kernel writes unsynced pages and files in any order, so after a power cut valid batches may
- * follow a hole.
+ * The end of a journal's contiguous valid prefix. The kernel writes unsynced pages and files in any order, so after a
+ * power cut, valid batches may follow a hole.
  *
- * @param scan     of the file in which the unbroken part ends.
- * @param position at which it ends.
- * @param later    the files after that one.
+ * @param scan the scan of the file in which the prefix ends.
+ * @param position the log position at which it ends.
+ * @param later the files after that one.
  */
 record FirstHole(CycleScan scan, long position, List<CycleFile> later) {
     /**
-     * Reads from the file that holds the durable position on, with all checksums.
+     * Finds the first hole, verifying all checksums from the file that contains the durable position onwards.
      *
-     * @param cycles        at least one.
-     * @param firstPosition of a journal without batches.
+     * @param cycles the journal's files, at least one.
+     * @param firstPosition the position to use if the journal has no batches.
      */
     static FirstHole find(final List<CycleFile> cycles, final long durablePosition, final long firstPosition) {
         int index = JournalDurability.firstBehind(cycles, durablePosition);
@@ -34,14 +34,17 @@ record FirstHole(CycleScan scan, long position, List<CycleFile> later) {
                 cycles.subList(index + 1, cycles.size()));
     }
 
-    /** False for the torn tail or the empty next file that a killed process leaves. */
+    /**
+     * Returns whether valid batches, or a gap in the file numbers, follow the hole. It is false for the torn tail or
+     * empty next file that a killed process leaves.
+     */
     boolean isFollowedByData() {
         return scan.validFollows()
                 || (!later.isEmpty() && later.getLast().cycle() > scan.file().cycle() + later.size())
                 || later.stream().map(CycleScan::scan).anyMatch(next -> next.batches() > 0 || next.validFollows());
     }
 
-    /** Bytes from the hole to the last one of its file that is not zero. */
+    /** Returns the number of bytes from the hole to the last non-zero byte of its file. */
     int remainingBytes() {
         try (MappedCycle cycle = new MappedCycle(scan.file())) {
             int end = cycle.length();

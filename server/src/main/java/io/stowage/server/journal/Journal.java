@@ -14,7 +14,7 @@ import org.agrona.concurrent.SystemEpochClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A journal that this process owns: opened, recovered, replayed, then appended to.
+ * A journal that this process owns. It is opened and recovered, replayed, and then appended to.
  *
  * <pre>{@code
  * try (Journal journal = Journal.open(new Journal.Context().directory(dir))) {
@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Single-threaded, with its appender; readers may live on other threads, one each. Tools that only look use {@link
- * JournalReader#open}, {@link JournalStat} and {@link JournalVerifier}, on a live directory too.
+ * <p>The journal and its appender are confined to one thread; each reader may use another. Read-only tools use
+ * {@link JournalReader#open}, {@link JournalStat} and {@link JournalVerifier}, which also work while a server is
+ * running.
  */
 public final class Journal implements AutoCloseable {
     private final Context context;
@@ -45,12 +46,12 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Takes the directory and recovers the journal in it, which is created if there is none. What was cut off, if anything,
-     * stands in {@link #recovery()}, and is for the host to log.
+     * Locks the directory and recovers its journal, or creates one. The caller should log any truncation that
+     * {@link #recovery()} reports.
      *
-     * @param context of the journal; concluded here.
-     * @throws JournalDamagedException if the middle of the journal is damaged.
-     * @throws JournalException        if the directory is in use, cannot be written, or belongs to a newer release.
+     * @param context the settings, which are concluded here.
+     * @throws JournalDamagedException if the journal is damaged before its tail.
+     * @throws JournalException if the directory is in use, is not writable, or was written by a newer release.
      */
     public static Journal open(final Context context) {
         context.conclude();
@@ -71,53 +72,50 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Puts the journal of a directory out of the way, under another name in the same directory, where nobody looks for it.
+     * Renames a data directory's journal so that it is no longer used, and returns the new path.
      *
-     * @param lock on the directory, in which no journal is open.
-     * @throws JournalException if it cannot be moved.
+     * @param lock the lock on the directory, whose journal must not be open.
+     * @throws JournalException if it cannot be renamed.
      */
     public static Path setAside(final JournalDirectoryLock lock, final long position) {
         return JournalFiles.setAside(lock.directory(), position);
     }
 
-    /** What the opening found: where the log goes on, and what was cut off. */
+    /** Returns the result of recovery: where the log continues, and what was truncated. */
     public RecoveryReport recovery() {
         return recovery;
     }
 
     /**
-     * Whether the log is shorter than when it was last closed in order: then what was cut off had been acknowledged, and no
-     * crash explains it.
-     *
-     * @return true if acknowledged entries are gone.
+     * Returns whether the log is shorter than at its last clean close. In that case acknowledged entries are missing,
+     * which a crash cannot explain.
      */
     public boolean lostSinceClose() {
         return previous.closedPosition() > recovery.position();
     }
 
     /**
-     * The lock on the directory, for the host to write its cluster into the mark.
-     *
-     * @return the lock, which the journal closes unless it was given one.
+     * Returns the directory lock, through which the host updates the mark file. The journal closes it unless the caller
+     * supplied it.
      */
     public JournalDirectoryLock lock() {
         return lock;
     }
 
     /**
-     * Reads the journal from a position on.
+     * Opens a reader.
      *
-     * @param fromPosition of the last entry that is known already; 0 for all.
-     * @return a reader, to be closed by the caller.
+     * @param fromPosition the position of the last entry to skip, or 0 to read all.
+     * @return the reader, to be closed by the caller.
      */
     public JournalReader reader(final long fromPosition) {
         return JournalReader.open(context.directory(), fromPosition);
     }
 
     /**
-     * The appender. The first call starts a run: a Chronicle Queue of its own, which takes some 100 ms in a cold process.
+     * Returns the journal's only appender, which is closed with the journal. The first call starts a run with a new
+     * Chronicle Queue, which takes some 100 ms in a cold process.
      *
-     * @return the one appender of this journal, which the journal closes.
      * @throws JournalException if the run cannot be started.
      */
     public JournalAppender appender() {
@@ -131,14 +129,14 @@ public final class Journal implements AutoCloseable {
     }
 
     /**
-     * Somebody else could not force what was written: closing must not try again, for that may succeed without having written anything, nor
-     * note an end in order. Any thread.
+     * Marks the journal as failed after a flush elsewhere has failed. Closing then records no clean close and does not
+     * flush, because a second flush may succeed without writing anything. Thread-safe.
      */
     public void giveUp() {
         isGivenUp = true;
     }
 
-    /** Closes the appender and gives the directory back. */
+    /** Closes the appender, and releases the directory lock unless the caller supplied it. */
     @Override
     public void close() {
         if (closed) {
@@ -152,7 +150,7 @@ public final class Journal implements AutoCloseable {
                 }
                 appender.close();
                 if (!appender.isFailed()) {
-                    // A level below forces no file before the last.
+                    // With SyncLevel.PROCESS, the files before the last have not been flushed yet.
                     JournalDurability.force(context.directory(), recovery.position(), context.cycleForce());
                     UnsyncedRun.end(context.directory());
                     lock.closedPosition(appender.position());
@@ -196,7 +194,10 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    /** Tries on a block that is there anyway, which also gets the first call's linking out of the way of the first commit. */
+    /**
+     * Tests whether the file system can preallocate, using a block that already exists. This also links the native call
+     * before the first commit.
+     */
     private boolean canAllocate() throws IOException {
         return context.reserveBytes() > 0
                 && BlockAllocation.allocate(context.directory().resolve(JournalFiles.MARK_FILE), 0, 1);
@@ -219,17 +220,17 @@ public final class Journal implements AutoCloseable {
         private @Nullable JournalDirectoryLock lock;
         private boolean concluded;
 
-        /** With the defaults, and no directory yet. */
+        /** Creates a context with default settings. The directory must still be set. */
         public Context() {
             this(new HostConfig());
         }
 
-        /** With the keys {@code journal.*} of a host, which {@link Key} explains. */
+        /** Creates a context backed by a host's {@code journal.*} keys, which {@link Key} documents. */
         public Context(final HostConfig config) {
             this.config = config;
         }
 
-        /** The same settings again, for a journal that is opened a second time. */
+        /** Returns an unconcluded copy, for opening a journal again. */
         public Context copy() {
             final Context copied = new Context(config.copy());
             copied.directory = directory;
@@ -243,9 +244,9 @@ public final class Journal implements AutoCloseable {
         }
 
         /**
-         * Checks the settings; they may not be changed afterwards.
+         * Validates the settings, which must not be changed afterwards.
          *
-         * @throws IllegalArgumentException if settings do not fit together, naming them.
+         * @throws IllegalArgumentException if they are invalid or inconsistent; the message names them.
          */
         public Context conclude() {
             if (concluded) {
@@ -278,34 +279,37 @@ public final class Journal implements AutoCloseable {
             return this;
         }
 
-        /** Directory of the server, in which the journal has its own; created if it is not there. */
+        /** Sets the data directory, in which the journal has a subdirectory. It is created if missing. */
         public Context directory(final Path path) {
             this.directory = path;
             return this;
         }
 
-        /** Directory of the server. */
+        /** Returns the data directory. */
         public Path directory() {
             return Objects.requireNonNull(directory, "directory is not set: specify the journal directory");
         }
 
         /**
-         * Where the log begins, if the directory has none yet: behind the state that something else holds, a snapshot. A journal
-         * that has entries keeps its own beginning.
+         * Sets the position at which a new journal starts, when a snapshot holds the earlier state. It is ignored if
+         * the journal has entries.
          *
-         * @param position of the last entry that the journal will not have; 0 by default.
+         * @param position the position of the last entry that the journal will not contain; 0 by default.
          */
         public Context firstPosition(final long position) {
             this.firstPosition = position;
             return this;
         }
 
-        /** Where the log begins, if the directory has none yet: position. */
+        /** Returns the position at which a new journal starts. */
         public long firstPosition() {
             return firstPosition;
         }
 
-        /** Up to where the journal is known to have been synced, as for a snapshot. No power cut explains damage before it. */
+        /**
+         * Sets the position up to which the journal is known to be flushed, for example for a snapshot. Recovery does
+         * not attribute earlier damage to a power cut.
+         */
         public Context durablePosition(final long position) {
             this.durablePosition = position;
             return this;
@@ -315,9 +319,7 @@ public final class Journal implements AutoCloseable {
             return durablePosition;
         }
 
-        /**
-         * The lock on the directory, where the caller has taken it already. It stays the caller's when the journal is closed.
-         */
+        /** Supplies a directory lock that the caller already holds. Closing the journal does not release it. */
         public Context lock(final JournalDirectoryLock held) {
             this.lock = held;
             return this;
@@ -382,28 +384,24 @@ public final class Journal implements AutoCloseable {
             return config.number(Key.JOURNAL_MIN_FREE_BYTES);
         }
 
-        /**
-         * Clock for the start time in the mark file.
-         *
-         * @param clock in ms since 1970.
-         */
+        /** Sets the clock for the start time in the mark file. */
         public Context epochClock(final EpochClock clock) {
             this.epochClock = clock;
             return this;
         }
 
-        /** Clock for the start time in the mark file. */
+        /** Returns the clock for the start time in the mark file. */
         public EpochClock epochClock() {
             return epochClock;
         }
 
-        /** Takes what does not stop the journal; what does is thrown. */
+        /** Sets the handler for non-fatal errors. Fatal errors are thrown. */
         public Context errorHandler(final ErrorHandler handler) {
             this.errorHandler = handler;
             return this;
         }
 
-        /** Takes what does not stop the journal. */
+        /** Returns the handler for non-fatal errors. */
         public ErrorHandler errorHandler() {
             return errorHandler;
         }

@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
  * appender.commit();  // from here on the batch may be acknowledged
  * }</pre>
  *
- * <p>Nothing of a batch is in the journal before its {@link #commit()}, everything after it. Single-threaded; a steady-state
- * batch allocates nothing and logs nothing. The writing thread must not be interrupted: that closes the file channel beneath
- * and so fails the journal. {@link CycleWriter} says what a commit writes, and on which thread.
+ * <p>A batch enters the journal atomically, at its {@link #commit()}. The appender is not thread-safe, and neither
+ * allocates nor logs in steady state. Do not interrupt the writing thread: that closes the file channel and fails the
+ * journal. {@link CycleWriter} describes the steps and threads of a commit.
  *
- * <p>Full disk: a mapped write that finds no block faults the process, so blocks are allotted ahead of the writer, where their
- * lack is an ordinary error. While {@link #hasSpace()} is false the host should refuse commands; it turns true by itself
- * once {@link #checkSpace()} finds room again. The first batch of a new cycle file has nothing reserved ahead and relies on
- * the free space threshold alone, as does everything on a file system that cannot allot (or copies on write, as btrfs). At
- * {@link SyncLevel#PROCESS} another thread brings the allotted pages into memory before the writer comes to them.
+ * <p>A mapped write to a full disk crashes the process, so disk blocks are preallocated, where failure is an ordinary
+ * error. While {@link #hasSpace()} is false, the host should refuse commands; it becomes true again once
+ * {@link #checkSpace()} finds free space. Only the free space threshold protects the first batch of each cycle file,
+ * and file systems that cannot preallocate or that copy on write, such as btrfs. With {@link SyncLevel#PROCESS},
+ * another thread pre-faults the preallocated pages.
  */
 public final class JournalAppender implements AutoCloseable {
-    /** Answer of {@link #append} when the batch is full: commit it, begin another one, and append again. */
+    /** The result of {@link #append} if the batch is full. Commit it, begin another, and append again. */
     public static final long BATCH_FULL = -1;
 
     private final Journal.Context context;
@@ -61,7 +61,7 @@ public final class JournalAppender implements AutoCloseable {
     /**
      * Begins a batch.
      *
-     * @param timestampMs of all its entries, in ms since 1970.
+     * @param timestampMs the time of all its entries, in epoch milliseconds.
      */
     public void beginBatch(final long timestampMs) {
         checkUsable();
@@ -75,9 +75,9 @@ public final class JournalAppender implements AutoCloseable {
     /**
      * Adds an entry to the open batch.
      *
-     * @param flags  the caller's own, given back as they are.
-     * @param length of the command in bytes, 0 or more.
-     * @return the position of the entry, or {@link #BATCH_FULL}.
+     * @param flags opaque flags, which readers receive unchanged.
+     * @param length the command's length in bytes, which may be 0.
+     * @return the log position after the entry, or {@link #BATCH_FULL}.
      * @throws IllegalArgumentException if the command is longer than {@link #maxEntryLength()}.
      */
     public long append(
@@ -92,26 +92,20 @@ public final class JournalAppender implements AutoCloseable {
         return batch.append(sessionId, flags, buffer, offset, length);
     }
 
-    /**
-     * Whether an entry fits into the open batch, or, if none is open, into an empty one.
-     *
-     * @return false if the batch has to be committed first, or the command is longer than {@link #maxEntryLength()}.
-     */
+    /** Returns whether a command of this length fits into the open batch, or into an empty one if none is open. */
     public boolean fits(final int length) {
         return isBatchOpen ? batch.fits(length) : length <= batch.maxEntryLength();
     }
 
     /**
-     * The open batch, or the one that was committed last, in the journal's format: {@link JournalLayout}. It stays as it is
-     * until the next one begins, so that what was committed can be applied from where it was put together.
-     *
-     * @return the buffer; the batch begins at 0.
+     * Returns the buffer with the open or last committed batch at offset 0, in {@link JournalLayout} format. It stays
+     * unchanged until the next batch begins, so committed entries can be applied directly from it.
      */
     public DirectBuffer batchBuffer() {
         return batch.buffer();
     }
 
-    /** How long that batch is: bytes, header included. */
+    /** Returns the length in bytes of the batch in {@link #batchBuffer()}, including its header. */
     public int batchLength() {
         return batch.length();
     }
@@ -138,7 +132,7 @@ public final class JournalAppender implements AutoCloseable {
             }
             position = batch.position();
             if (isReserveFailing) {
-                // It is tried again at the next look at the space, not with each batch.
+                // Retry preallocation at the next space check, rather than for every batch.
                 isReserveShort = isReserveUsedUp();
             } else {
                 reserveAhead();
@@ -147,43 +141,42 @@ public final class JournalAppender implements AutoCloseable {
         return position;
     }
 
-    /** To be called when nobody waits: has the memory fetched that the next batch goes to, so that it is written sooner. The journal stays as it is. */
+    /**
+     * Prefetches the memory for the next batch, to speed up its commit. Call when idle. The journal does not change.
+     */
     public void prefetch() {
         if (!closed && failure == null) {
             writer.prefetch();
         }
     }
 
-    /** Forgets the open batch, if there is one. */
+    /** Discards the open batch, if any. */
     public void abort() {
         isBatchOpen = false;
     }
 
-    /** Where the log ends: the position of the last committed entry; 0 if there is none. */
+    /** Returns the position of the end of the committed log, or 0 for an empty log. */
     public long position() {
         return position;
     }
 
-    /** What one entry may hold: longest command in bytes. */
+    /** Returns the maximum length of a command, in bytes. */
     public int maxEntryLength() {
         return batch.maxEntryLength();
     }
 
     /**
-     * Whether the next batch certainly finds room on the disk. Costs two comparisons; what it says comes from the last
-     * {@link #checkSpace()} and the space that is reserved ahead.
-     *
-     * @return false if commands should be refused until there is space again.
+     * Returns whether the disk has space for the next batch; if not, commands should be refused. It is cheap, since it
+     * uses the result of the last {@link #checkSpace()} and preallocation.
      */
     public boolean hasSpace() {
         return space.hasSpace() && !isReserveShort;
     }
 
     /**
-     * Asks the file system for its free space and reserves ahead again. To be called from the host's slow tick, at least every
-     * second.
+     * Measures the free space, and tops up the preallocation. Call at least once a second.
      *
-     * @return as {@link #hasSpace()}.
+     * @return the new value of {@link #hasSpace()}.
      */
     public boolean checkSpace() {
         if (closed || failure != null) {
@@ -202,16 +195,16 @@ public final class JournalAppender implements AutoCloseable {
         return hasSpace();
     }
 
-    /** Free space of the file system that the journal lies on, as the last {@link #checkSpace()} found it, in bytes. */
+    /** Returns the free space of the journal's file system at the last {@link #checkSpace()}. */
     public long freeBytes() {
         return space.freeBytes();
     }
 
     /**
-     * Ends the run: what was committed is forced, whatever the {@link SyncLevel}, and the cycle file is sealed. An open batch is
-     * forgotten. After a failure nothing is written any more.
+     * Flushes and seals the current cycle file, whatever the {@link SyncLevel}, and discards any open batch. After an
+     * earlier failure, nothing is written.
      *
-     * @throws JournalFailedException if that fails.
+     * @throws JournalFailedException if flushing or sealing fails.
      */
     @Override
     public void close() {
@@ -238,7 +231,7 @@ public final class JournalAppender implements AutoCloseable {
         }
     }
 
-    /** What was written could not be forced by somebody else: nothing more is written, and nothing forced. */
+    /** Marks the appender as failed after a flush elsewhere has failed, so that it neither writes nor flushes again. */
     void giveUp() {
         if (failure == null) {
             fail(new IOException("it could not be synced to disk"));
@@ -267,7 +260,7 @@ public final class JournalAppender implements AutoCloseable {
             isReserveShort = false;
             isReserveFailing = false;
         } catch (final IOException ex) {
-            // What is reserved already may still be used, the rest is refused.
+            // Space that is already preallocated may still be used; after that, commands are refused.
             isReserveShort = isReserveUsedUp();
             if (!isReserveFailing && !(ex instanceof BlockAllocation.NoBlocksException)) {
                 errorHandler.onError(new JournalException(

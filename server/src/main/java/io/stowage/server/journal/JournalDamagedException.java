@@ -2,7 +2,7 @@ package io.stowage.server.journal;
 
 import java.nio.file.Path;
 
-/** Something in the journal is damaged and valid batches follow it, so cutting it off would lose what was acknowledged. */
+/** Thrown if the journal is damaged before its tail, so that truncating it would lose acknowledged entries. */
 public final class JournalDamagedException extends JournalException {
     private static final long serialVersionUID = 1L;
 

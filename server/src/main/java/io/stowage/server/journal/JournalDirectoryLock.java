@@ -14,8 +14,8 @@ import org.agrona.concurrent.EpochClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One directory, one owner. The operating system's lock decides, and lets go when its process dies, however that happens; the
- * {@link MarkFile} beside it only tells who the owner is. Not thread-safe once acquired.
+ * An exclusive lock on a data directory. It is an operating system file lock, which is released however the process
+ * ends; the {@link MarkFile} only records who the owner is. Not thread-safe once acquired.
  */
 public final class JournalDirectoryLock implements AutoCloseable {
     /**
@@ -49,11 +49,12 @@ public final class JournalDirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Takes a directory, which is created if it is not there.
+     * Locks a directory, creating it if missing.
      *
-     * @param clock for the time that others are shown.
-     * @return the lock, to be closed by its owner.
-     * @throws JournalException if another process (or another part of this one) owns it, if it cannot be written, or if a newer release wrote it.
+     * @param clock supplies the start time recorded in the mark file.
+     * @return the lock, to be closed by the caller.
+     * @throws JournalException if this or another process has already locked it, it is not writable, or a newer release
+     *     wrote it.
      */
     public static JournalDirectoryLock acquire(final Path directory, final EpochClock clock) {
         final Path key;
@@ -115,30 +116,27 @@ public final class JournalDirectoryLock implements AutoCloseable {
         }
     }
 
-    /** The directory that is owned. */
+    /** Returns the locked directory. */
     public Path directory() {
         return directory;
     }
 
-    /**
-     * Whether the directory was copied, or put back from a copy, since it was last signed. True for a new one too.
-     *
-     * @return false where it is the one that was written.
-     */
+    /** Returns whether the directory is new, or has been copied or restored from a copy since it was last signed. */
     public boolean isCopy() {
         return isCopy;
     }
 
-    /** The journal may have lost its end, which makes it equal to an older copy until it is signed. */
+    /** Treats the directory as an outdated copy until it is signed, because its journal may have lost entries. */
     void markAsCopy() throws IOException {
         MarkSignature.keepAsCopy(directory);
         isCopy = true;
     }
 
     /**
-     * Makes this directory the original: copies made before now, or before it is closed, are known as such. Of a copy, call it once its ids are raised.
+     * Marks this directory as the original, so that copies made until it is closed are recognised as copies. For a
+     * copy, call this once its chunk IDs have been raised.
      *
-     * @throws JournalException if the mark cannot be written.
+     * @throws JournalException if the mark file cannot be written.
      */
     public void sign() {
         try {
@@ -149,16 +147,17 @@ public final class JournalDirectoryLock implements AutoCloseable {
         }
     }
 
-    /** What stands in the mark file: the mark as this owner wrote it. */
+    /** Returns the current content of the mark file. */
     public MarkFile mark() {
         return mark;
     }
 
     /**
-     * Writes by which rules the log is decided, before an entry of it says so: a program that does not know them must not get as far as the log.
+     * Records the feature level in the mark file. Call before the log entry that raises it, so that an older release
+     * refuses the directory without reading the log.
      *
-     * @param level of the rules; a lower one than before changes nothing.
-     * @throws JournalException if the mark cannot be written.
+     * @param level the feature level; a lower one than before is ignored.
+     * @throws JournalException if the mark file cannot be written.
      */
     public void level(final int level) {
         if (level > mark.level()) {
@@ -175,13 +174,13 @@ public final class JournalDirectoryLock implements AutoCloseable {
         write(mark.withCluster(high, low), true);
     }
 
-    /** Writes whether the log was closed, and where. */
+    /** Records the position at which the journal was cleanly closed, or that it is open. */
     void closedPosition(final long position) {
-        // Only a hint, for which a force would be too dear: after a power loss it may be an older one.
+        // This is only a hint, and not worth a flush. It may be stale after a power loss.
         write(mark.withClosedPosition(position), false);
     }
 
-    /** Gives the directory back. */
+    /** Releases the lock. */
     @Override
     public void close() {
         if (!closed) {

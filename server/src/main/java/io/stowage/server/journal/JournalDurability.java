@@ -7,17 +7,18 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** Brings a journal that may still be in the page cache to the disk. Needs no ownership. */
+/** Flushes a journal from the page cache to the disk. The directory lock is not needed. */
 public final class JournalDurability {
     private JournalDurability() {}
 
     /**
-     * Forces all that was written behind a position, with the directories that name it. What is written meanwhile may or may
-     * not be covered.
+     * Flushes everything written after a position, including the directories. Concurrent writes may or may not be
+     * covered.
      *
-     * @param position up to which the journal is on the disk already.
-     * @throws JournalFailedException if it cannot be forced: final, for a second attempt may succeed without having written anything.
-     * @throws JournalException       if it cannot be opened.
+     * @param position the position up to which the journal is already durable.
+     * @throws JournalFailedException if the flush fails. Do not retry: a second flush may succeed without writing
+     *     anything.
+     * @throws JournalException if a file cannot be opened.
      */
     public static void force(final Path directory, final long position) {
         force(directory, position, CycleForce.SYSTEM);
@@ -48,8 +49,8 @@ public final class JournalDurability {
     }
 
     /**
-     * Index of the file from which on something lies behind a position. A file without a batch says nothing: the writer has just begun it,
-     * or died before it had written to it.
+     * Returns the index of the first file that may hold entries after a position. Files without a batch, which the
+     * writer has just created or never wrote to, are passed over.
      */
     static int firstBehind(final List<CycleFile> cycles, final long position) {
         int first = cycles.size() - 1;

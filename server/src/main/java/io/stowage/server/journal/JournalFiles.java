@@ -17,20 +17,20 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Where things lie in a journal's directory.
+ * The names and locations of the journal's files in a data directory.
  *
  * <pre>
- *   DIR/journal.lock                          held while a process owns the directory
- *   DIR/journal.mark                          who owns it, and the format version
- *   DIR/journal.stamp                         empty; its change time tells the directory from a copy
- *   DIR/journal/run-0000000007/               a Chronicle Queue: what one run wrote, from cycle 7 on
- *   DIR/journal/run-0000000007/19700108F.cq4  cycle 7 (Chronicle names a cycle by a date: its number in days since 1970)
- *   DIR/journal/unsynced                      where a run began that may not be on the disk yet
- *   DIR/journal/cut/                          torn tails that were cut off, kept for a post-mortem
- *   DIR/journal.before-4096/                  a member's journal that ended before the snapshot at 4096 it was started from
+ *   DIR/journal.lock                          locked while a process owns the directory
+ *   DIR/journal.mark                          the owner and the format version
+ *   DIR/journal.stamp                         empty; its change time distinguishes the directory from a copy
+ *   DIR/journal/run-0000000007/               the Chronicle Queue of one run, starting at cycle 7
+ *   DIR/journal/run-0000000007/19700108F.cq4  cycle 7, which Chronicle names as a date: 7 days after 1970-01-01
+ *   DIR/journal/unsynced                      the start position of a run that may not be flushed yet
+ *   DIR/journal/cut/                          truncated torn tails, kept for a post-mortem
+ *   DIR/journal.before-4096/                  a member's old journal, set aside when its state was at position 4096
  * </pre>
  *
- * <p>Each run has a queue of its own, so that Chronicle never opens what another process left behind.
+ * <p>Each run has its own queue, so that Chronicle never opens files that another process left behind.
  */
 final class JournalFiles {
     static final String LOCK_FILE = "journal.lock";
@@ -60,7 +60,7 @@ final class JournalFiles {
         return runDirectory.resolve(BASIC_ISO_DATE.format(LocalDate.ofEpochDay(cycle)) + CYCLE_SUFFIX);
     }
 
-    /** All cycle files in order of their numbers; empty when there is no journal yet. */
+    /** Returns all cycle files in order, or an empty list if there is no journal. */
     static List<CycleFile> cycles(final Path directory) {
         final List<CycleFile> cycles = new ArrayList<>();
         for (final Path run : runs(directory)) {
@@ -122,7 +122,7 @@ final class JournalFiles {
         }
     }
 
-    /** Makes the entries of a directory durable: a new or renamed file is not, before its directory was forced. */
+    /** Flushes a directory, which makes the creation or renaming of its files durable. */
     static void forceDirectory(final Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);

@@ -6,14 +6,14 @@ import org.agrona.LangUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread beside the writer's that does what leaves objects on the heap or waits for the file system: mapping a block, allotting blocks,
- * beginning a cycle file. So the writer's own thread, which is the engine's, allocates nothing at any time. One job at a time; all methods
- * are for the writer's thread, and allocate nothing there.
+ * A background thread for journal work that allocates on the heap or waits for the file system: mapping, preallocation
+ * and creating cycle files. This keeps the writer, which runs on the engine thread, free of allocation. It runs one job
+ * at a time. Only the writer thread may call its methods, which do not allocate.
  */
 final class JournalHelper implements AutoCloseable {
     private static final String THREAD_NAME = "stowage-journal-helper";
 
-    /** Something to do; made once, not for each time. */
+    /** A task for the worker. Create each one once and reuse it, to avoid allocation. */
     interface Job {
         void run() throws IOException;
     }
@@ -22,19 +22,19 @@ final class JournalHelper implements AutoCloseable {
     private volatile @Nullable Job job;
     private volatile @Nullable Thread waiting;
     private volatile boolean isClosed;
-    /** Published by {@link #job}. */
+    /** The last job's exception, made visible by the volatile write to {@link #job}. */
     private @Nullable Throwable failure;
 
     JournalHelper() {
         thread = Thread.ofPlatform().daemon().name(THREAD_NAME).start(this::run);
     }
 
-    /** Whether a job is under way. */
+    /** Returns whether a job is running. */
     boolean isBusy() {
         return job != null;
     }
 
-    /** Has a job done meanwhile. What it fails with is thrown by {@link #finish}. There must be none under way. */
+    /** Starts a job without waiting; {@link #finish} throws any failure. No other job may be running. */
     void begin(final Job wanted) {
         job = wanted;
         LockSupport.unpark(thread);
@@ -53,7 +53,7 @@ final class JournalHelper implements AutoCloseable {
         }
     }
 
-    /** Has a job done and waits for it. */
+    /** Runs a job on the worker thread, and waits for it. */
     void await(final Job wanted) throws IOException {
         finish();
         begin(wanted);
@@ -93,7 +93,7 @@ final class JournalHelper implements AutoCloseable {
         }
     }
 
-    /** Waits for what is under way, whose failure no longer matters, and ends the thread. */
+    /** Waits for any running job, ignoring its failure, and stops the thread. */
     @Override
     public void close() {
         awaitIdle();

@@ -3,7 +3,8 @@ package io.stowage.server.journal;
 import org.agrona.BitUtil;
 
 /**
- * The bytes of a batch, which is one Chronicle Queue excerpt, and of the log entries in it. Little endian throughout.
+ * The binary format of a journal batch, which is one Chronicle Queue excerpt, and of its log entries. All fields are
+ * little-endian. The checksum also covers the magic and version, which are hashed last.
  *
  * <p>A batch:
  *
@@ -48,15 +49,15 @@ import org.agrona.BitUtil;
  *  +---------------------------------------------------------------+
  * </pre>
  *
- * <p>A position counts the bytes of log entries since the log began: an entry takes {@code 16 + align(length, 8)} of it, batch
- * headers take none. An entry's own position is the one after it (exclusive end), so that the position of the last applied
- * entry is also where a reader continues.
+ * <p>A position counts the bytes of log entries since the log began: each entry adds {@code 16 + align(length, 8)}, and
+ * batch headers add nothing. An entry's own position is its exclusive end, so the position of the last applied entry is
+ * also where a reader continues.
  */
 public final class JournalLayout {
     /** Format version that this program writes, and the newest that it reads. */
     public static final int VERSION = 1;
 
-    /** Grain of positions and of entries within a batch, in bytes. */
+    /** The alignment of log positions and of entries within a batch, in bytes. */
     public static final int ALIGNMENT = 8;
 
     /** Upper 24 bits of a batch's first word; the lower 8 are the version. */
@@ -75,12 +76,12 @@ public final class JournalLayout {
     /** Length of a batch's header in bytes. */
     public static final int BATCH_HEADER_LENGTH = BYTE_LENGTH_OFFSET + Integer.BYTES;
 
-    /** Where an entry tells the length of its command, an int. */
+    /** The offset of the command's length, an int, within an entry. */
     public static final int ENTRY_LENGTH_OFFSET = 0;
 
     static final int ENTRY_FLAGS_OFFSET = ENTRY_LENGTH_OFFSET + Integer.BYTES;
 
-    /** Where an entry tells who sent its command, a long. */
+    /** The offset of the sender's session ID, a long, within an entry. */
     public static final int ENTRY_SESSION_ID_OFFSET = ENTRY_FLAGS_OFFSET + Integer.BYTES;
 
     /** Length of an entry's header in bytes. */
@@ -88,17 +89,16 @@ public final class JournalLayout {
 
     private JournalLayout() {}
 
-    /** How far an entry moves the position: header and padded command in bytes. */
+    /** Returns how many bytes an entry adds to the log position: its header and the padded command. */
     public static int entryLength(final int length) {
         return ENTRY_HEADER_LENGTH + BitUtil.align(length, ALIGNMENT);
     }
 
     /**
-     * The position of an entry.
+     * Returns the log position after an entry.
      *
-     * @param position of the entry before it, or 0 for the first of a log.
-     * @param length   of the entry's command in bytes, unpadded.
-     * @return the position after the entry.
+     * @param position the position of the previous entry, or 0 at the start of the log.
+     * @param length the unpadded length of the command, in bytes.
      */
     public static long nextPosition(final long position, final int length) {
         return position + entryLength(length);

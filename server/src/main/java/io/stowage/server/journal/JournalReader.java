@@ -12,12 +12,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a journal in order, with the checksum and the position of each batch verified: it delivers an unbroken log or throws.
- * Needs no ownership and writes nothing, so it may follow a directory that a server is writing to: {@link #poll} answers 0 at
- * the end, and more later. Single-threaded; a steady-state poll allocates nothing.
+ * Reads a journal in order, verifying each batch's checksum and position, so that it delivers a contiguous log or
+ * throws. It needs no lock and writes nothing, so it can follow a running server: {@link #poll} returns 0 at the end,
+ * and delivers more later. Not thread-safe; does not allocate in steady state.
  *
- * <p>At the end of a journal without an owner there may be a torn tail that the next start will cut off; {@link #checkTail()}
- * tells it from damage.
+ * <p>After a crash, the journal may have a torn tail, which the next start truncates. {@link #checkTail()}
+ * distinguishes that from damage.
  */
 public final class JournalReader implements AutoCloseable {
     private final Path directory;
@@ -40,9 +40,9 @@ public final class JournalReader implements AutoCloseable {
     /**
      * Opens a journal for reading.
      *
-     * @param fromPosition of the last entry that is known already; 0 for all. Must be the position of an entry.
+     * @param fromPosition the exact position of the last entry to skip, or 0 to read all.
      * @return a reader, to be closed by the caller.
-     * @throws JournalException if the journal is of a newer format, or cannot be read.
+     * @throws JournalException if the journal has a newer format or cannot be read.
      */
     public static JournalReader open(final Path directory, final long fromPosition) {
         MarkFile.read(directory);
@@ -50,10 +50,10 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /**
-     * Opens a journal for reading from its oldest entry on: the first of the log, until old files were removed.
+     * Opens a journal for reading from its oldest retained entry.
      *
      * @return a reader, to be closed by the caller.
-     * @throws JournalException if the journal is of a newer format, or cannot be read.
+     * @throws JournalException if the journal has a newer format or cannot be read.
      */
     public static JournalReader openOldest(final Path directory) {
         final List<CycleFile> cycles = JournalFiles.cycles(directory);
@@ -64,9 +64,9 @@ public final class JournalReader implements AutoCloseable {
     /**
      * Delivers the entries of the next batch.
      *
-     * @return how many there were; 0 at the end of the journal, for now.
-     * @throws JournalDamagedException if the journal is damaged here and goes on behind.
-     * @throws JournalException        if the start position is not in the journal, or the files cannot be read.
+     * @return the number of entries, or 0 at the current end of the journal.
+     * @throws JournalDamagedException if the next batch is damaged and valid data follows it.
+     * @throws JournalException if the start position is not in the journal, or the files cannot be read.
      */
     public int poll(final JournalEntryHandler handler) {
         if (!isStarted && !start()) {
@@ -88,29 +88,25 @@ public final class JournalReader implements AutoCloseable {
         return 0;
     }
 
-    /**
-     * How far this reader has come.
-     *
-     * @return the position after the last batch that was delivered; before the first one, where the reader starts.
-     */
+    /** Returns the position after the last delivered batch, or the start position if there was none. */
     public long position() {
         return position;
     }
 
     /**
-     * Looks at everything behind the end, once {@link #poll} has answered 0.
+     * Examines the data after the last valid batch. Call after {@link #poll} has returned 0.
      *
-     * @return bytes of a torn tail, which the next start will cut off (or which a live server is writing right now); 0 if the
-     *     journal ends cleanly.
-     * @throws JournalDamagedException if something valid follows.
+     * @return the length in bytes of a torn tail, which the next start truncates or a running server is still writing;
+     *     0 if the journal ends cleanly.
+     * @throws JournalDamagedException if a valid batch follows invalid data.
      */
     public long checkTail() {
         long tornBytes = 0;
         listAgain();
         long end = position;
-        // The file at hand may have been removed, as one that snapshots cover: then it ended cleanly.
+        // Retention may have deleted the current file, in which case it had ended cleanly.
         final int first = isStarted && !Files.exists(cycles.get(index).path()) ? index + 1 : index;
-        // The last file first: a server that writes has finished a file once the next one has a batch, and not before.
+        // Scan the last file first: a running server has certainly finished a file only once the next one has a batch.
         final Deque<CycleScan> scans = new ArrayDeque<>();
         for (int i = cycles.size() - 1; i >= first; i--) {
             scans.addFirst(CycleScan.scan(cycles.get(i)));
@@ -136,13 +132,12 @@ public final class JournalReader implements AutoCloseable {
         return tornBytes;
     }
 
-    /** Lets go of the files. */
     @Override
     public void close() {
         unmap();
     }
 
-    /** Finds the cycle to start in; false if there is none yet. */
+    /** Opens the cycle file that contains the start position. Returns false if there are no files yet. */
     private boolean start() {
         cycles = JournalFiles.cycles(directory);
         if (cycles.isEmpty()) {
@@ -170,7 +165,7 @@ public final class JournalReader implements AutoCloseable {
         return true;
     }
 
-    /** Moves to the next batch, over the ends of cycles; false if there is none (yet). */
+    /** Moves to the next batch, in the next file if necessary. Returns false if there is none yet. */
     private boolean toNextBatch() {
         if (look() == ExcerptState.VALID) {
             return true;
@@ -182,7 +177,7 @@ public final class JournalReader implements AutoCloseable {
         if (index + 1 == cycles.size()) {
             listAgain();
         }
-        // Once its successor exists, a cycle file is not written to any more: what it shows now is its end.
+        // Once its successor exists, a cycle file is no longer written, so its current end is final.
         final ExcerptState state = look();
         if (state == ExcerptState.VALID) {
             return true;
@@ -194,7 +189,10 @@ public final class JournalReader implements AutoCloseable {
         return index + 1 < cycles.size() && toNextCycle(state);
     }
 
-    /** A server adds files, and removes old ones, the one at hand among them: the list begins with that. */
+    /**
+     * Refreshes the list of files, which a running server adds and deletes. The current file stays first, even if it
+     * was deleted.
+     */
     private void listAgain() {
         final List<CycleFile> found = JournalFiles.cycles(directory);
         if (!isStarted) {
@@ -282,7 +280,7 @@ public final class JournalReader implements AutoCloseable {
         return delivered;
     }
 
-    /** Checks what stands at the cursor; checksums only from the batch on that holds the start position. */
+    /** Classifies the excerpt at the cursor. Checksums are not verified for batches before the start position. */
     private ExcerptState look() {
         final ExcerptCursor at = cursor();
         if (position < fromPosition) {

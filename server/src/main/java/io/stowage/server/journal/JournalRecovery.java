@@ -12,11 +12,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Brings a journal that nobody writes to a clean end: finds the last good batch, cuts off what a dying writer left behind it,
- * and refuses a journal whose middle is damaged. The exception is an {@link UnsyncedRun}, which is cut at its first hole.
+ * Recovers a journal that is not being written: finds the last valid batch, truncates the torn tail of a crash, and
+ * refuses a journal that is damaged before its tail. The exception is an {@link UnsyncedRun}, which is truncated at its
+ * first hole.
  *
- * <p>It reads the newest cycle file (and older ones only if that has no batch yet) with all checksums; the cycles before are
- * checked by the reader that replays them. Everything it does may be interrupted and done again.
+ * <p>It verifies the checksums of the newest cycle file that has a batch; the replay verifies earlier files. Recovery
+ * can be interrupted and repeated at any point.
  */
 final class JournalRecovery {
     private static final int END_MARKER = 0xC000_0000;
@@ -34,12 +35,11 @@ final class JournalRecovery {
     }
 
     /**
-     * Recovers.
+     * Recovers the journal of a locked data directory.
      *
-     * @param lock          on the journal's directory.
-     * @param firstPosition where the log begins if there is none yet.
-     * @throws JournalDamagedException if a valid batch follows something that is not one, or a cycle file is missing.
-     * @throws JournalException        if the files cannot be read or written.
+     * @param firstPosition the position at which the log starts if it is empty.
+     * @throws JournalDamagedException if a valid batch follows invalid data, or a cycle file is missing.
+     * @throws JournalException if the files cannot be read or written.
      */
     static RecoveryReport recover(
             final JournalDirectoryLock lock, final long firstPosition, final long durablePosition) {
@@ -118,7 +118,7 @@ final class JournalRecovery {
             cutBytes += Files.size(file.path());
             cutFiles.add(Files.move(file.path(), freeName(cut, file, 0)));
         }
-        // Otherwise a second power cut could bring them back, beside new files with the same numbers.
+        // Otherwise a second power cut could bring the moved files back, next to new files with the same numbers.
         for (final Path run : JournalFiles.runs(directory)) {
             JournalFiles.forceDirectory(run);
         }
@@ -126,7 +126,7 @@ final class JournalRecovery {
         seal(hole.scan().file().path(), hole.scan().endOffset());
     }
 
-    /** A log that begins in its middle has no cycle 0, like one whose old files were removed. */
+    /** Returns the first cycle number of a new journal. Only a log that starts at position 0 has a cycle 0. */
     private int firstCycle() {
         return firstPosition == 0 ? 0 : 1;
     }

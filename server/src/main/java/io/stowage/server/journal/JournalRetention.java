@@ -5,21 +5,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Lets go of the oldest cycle files. */
+/** Deletes the oldest cycle files of a journal. */
 public final class JournalRetention {
-    /** The newest files stay: the one that is written to, and the one that proves where it begins. */
+    /**
+     * The number of files that always remain: the current one, and its predecessor, which confirms its start position.
+     */
     private static final int NEWEST = 2;
 
     private JournalRetention() {}
 
     /**
-     * Removes the files that lie before a position and beyond the log that is to be kept, the oldest first. Age is told by the
-     * log's own clock, from its newest entry back, so that a server that stood still for a week removes nothing for it.
+     * Deletes the files that snapshots cover and the retention settings do not protect, oldest first, and returns their
+     * number. Age is measured from the newest log entry, so a week of downtime by itself deletes nothing.
      *
-     * @param covered   position before which no snapshot that is kept needs the journal; 0: nothing is removed.
-     * @param keepBytes of log that stay in any case.
-     * @param keepMs    of log that stay in any case, milliseconds.
-     * @throws JournalException if one cannot be removed.
+     * @param covered the position before which no retained snapshot needs the journal; 0 deletes nothing.
+     * @param keepBytes the minimum amount of log to retain.
+     * @param keepMs the minimum period of log to retain.
+     * @throws JournalException if a file cannot be deleted.
      */
     public static synchronized int remove(
             final Path directory, final long covered, final long keepBytes, final long keepMs) {
@@ -66,7 +68,10 @@ public final class JournalRetention {
         return true;
     }
 
-    /** The position that a snapshot must pass for the oldest file to be removed; {@link Long#MAX_VALUE} if that is the only file with entries. */
+    /**
+     * Returns the position that a snapshot must exceed for the oldest file to be deleted, or {@link Long#MAX_VALUE} if
+     * that is the only file with entries.
+     */
     public static synchronized long secondFilePosition(final Path directory) {
         final List<CycleFile> cycles = JournalFiles.cycles(directory);
         if (cycles.size() < 2) {
@@ -76,12 +81,12 @@ public final class JournalRetention {
         return second.batches() == 0 ? Long.MAX_VALUE : second.firstPosition();
     }
 
-    /** Whether the directory has a journal that is not set aside. */
+    /** Returns whether the directory has a journal that is not set aside. */
     public static boolean hasJournal(final Path directory) {
         return Files.exists(JournalFiles.journalDirectory(directory));
     }
 
-    /** All but the newest, which a server may just have made. */
+    /** Deletes run directories without cycle files, except the newest, which a server may have just created. */
     private static void dropRunsWithoutCycles(final Path directory) throws IOException {
         final List<Path> runs = JournalFiles.runs(directory);
         for (final Path run : runs.subList(0, runs.size() - 1)) {

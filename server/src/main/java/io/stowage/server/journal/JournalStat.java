@@ -5,21 +5,20 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * What a journal holds, from the headers of its batches: fast, and without checksums (see {@link JournalVerifier}).
+ * Statistics of a journal, read quickly from its batch headers without verifying checksums (see
+ * {@link JournalVerifier}).
  *
- * @param files in the order of the log.
+ * @param files the statistics of each file, in log order.
  */
 public record JournalStat(List<CycleStat> files) {
-    /** Keeps what is given. */
     public JournalStat {
         files = List.copyOf(files);
     }
 
     /**
-     * Walks over a journal, which may be live.
+     * Reads the statistics of a journal, which may be in use. Each file is read up to its first invalid header.
      *
-     * @return what it holds, as far as the headers of each cycle are good.
-     * @throws JournalException if the files cannot be read, or are of a newer format.
+     * @throws JournalException if the files cannot be read or have a newer format.
      */
     public static JournalStat of(final Path directory) {
         MarkFile.read(directory);
@@ -28,10 +27,10 @@ public record JournalStat(List<CycleStat> files) {
     }
 
     /**
-     * Where the journal begins. Looks no further than at the first file that holds something.
+     * Returns the position before the journal's first entry, or 0 if it is empty. Reads only up to the first file with
+     * entries.
      *
-     * @return position before its first entry; 0 where it has none.
-     * @throws JournalException if the journal is of a newer format, or cannot be read.
+     * @throws JournalException if the journal has a newer format or cannot be read.
      */
     public static long beginning(final Path directory) {
         MarkFile.read(directory);
@@ -43,42 +42,42 @@ public record JournalStat(List<CycleStat> files) {
                 .orElse(0);
     }
 
-    /** Length of all files, bytes. */
+    /** Returns the total length of the files. */
     public long fileBytes() {
         return sum(CycleStat::bytes);
     }
 
-    /** Length of all entries: bytes of log. */
+    /** Returns the total length of the entries, without batch headers or unused space. */
     public long logBytes() {
         return sum(CycleStat::logBytes);
     }
 
-    /** Batches in all files. */
+    /** Returns the total number of batches. */
     public long batches() {
         return sum(CycleStat::batches);
     }
 
-    /** Entries in all batches. */
+    /** Returns the total number of entries. */
     public long entries() {
         return sum(CycleStat::entries);
     }
 
-    /** Where the oldest batch starts: position; 0 if there is none. */
+    /** Returns the log position of the oldest batch, or 0 if there is none. */
     public long firstPosition() {
         return used().isEmpty() ? 0 : used().getFirst().firstPosition();
     }
 
-    /** Where the newest entry ends: position; 0 if there is none. */
+    /** Returns the log position after the newest entry, or 0 if there is none. */
     public long lastPosition() {
         return used().isEmpty() ? 0 : used().getLast().lastPosition();
     }
 
-    /** Time of the oldest batch: in ms since 1970; 0 if there is none. */
+    /** Returns the time of the oldest batch in epoch milliseconds, or 0 if there is none. */
     public long firstTimestampMs() {
         return used().isEmpty() ? 0 : used().getFirst().firstTimestampMs();
     }
 
-    /** Time of the newest batch: in ms since 1970; 0 if there is none. */
+    /** Returns the time of the newest batch in epoch milliseconds, or 0 if there is none. */
     public long lastTimestampMs() {
         return used().isEmpty() ? 0 : used().getLast().lastTimestampMs();
     }
@@ -87,7 +86,7 @@ public record JournalStat(List<CycleStat> files) {
         return files.stream().mapToLong(figure).sum();
     }
 
-    /** The newest file may have no batch yet. */
+    /** Returns the files that contain a batch, which the newest may not yet. */
     private List<CycleStat> used() {
         return files.stream().filter(file -> file.batches() > 0).toList();
     }

@@ -3,7 +3,7 @@ package io.stowage.server.journal;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a whole journal, every checksum and position, and says how far it is intact. */
+/** Verifies every checksum and position of a journal, and reports how far it is intact. */
 public final class JournalVerifier {
     private long batches;
     private long entries;
@@ -12,13 +12,14 @@ public final class JournalVerifier {
     private JournalVerifier() {}
 
     /**
-     * The outcome.
+     * The result of a verification.
      *
-     * @param batches       that are intact, from the start on.
-     * @param firstPosition where the journal begins; above 0 once old cycles were removed.
-     * @param lastPosition  after the last intact entry.
-     * @param tornBytes     of a torn tail that the next start will cut off; not damage. On a live directory it may be the batch that is being written.
-     * @param damage        one line on the first damage; null if there is none.
+     * @param batches the number of intact batches before any damage.
+     * @param firstPosition the position at which the journal starts, above 0 if old files were deleted.
+     * @param lastPosition the position after the last intact entry.
+     * @param tornBytes the length of a torn tail, which is not damage: the next start truncates it, or a running server
+     *     is still writing it.
+     * @param damage a one-line description of the first damage, or null.
      */
     public record Result(
             long batches,
@@ -27,27 +28,26 @@ public final class JournalVerifier {
             long lastPosition,
             long tornBytes,
             @Nullable String damage) {
-        /** Whether the journal is intact, a torn tail aside: true if there is no damage. */
+        /** Returns whether the journal is intact, apart from any torn tail. */
         public boolean ok() {
             return damage == null;
         }
     }
 
     /**
-     * Verifies a journal, which may be live.
+     * Verifies a journal, which may be in use. Damage is reported in the result rather than thrown.
      *
-     * @return the outcome; damage is an outcome, not an exception.
-     * @throws JournalException if the files cannot be read, or are of a newer format.
+     * @throws JournalException if the files cannot be read or have a newer format.
      */
     public static Result verify(final Path directory) {
         return verify(directory, (position, timestampMs, sessionId, flags, buffer, offset, length) -> {});
     }
 
     /**
-     * Verifies a journal, which may be live, and delivers its entries on the way.
+     * Verifies a journal, which may be in use, and passes its entries to a handler. Damage is reported in the result
+     * rather than thrown.
      *
-     * @return the outcome; damage is an outcome, not an exception.
-     * @throws JournalException if the files cannot be read, or are of a newer format.
+     * @throws JournalException if the files cannot be read or have a newer format.
      */
     public static Result verify(final Path directory, final JournalEntryHandler handler) {
         return new JournalVerifier().run(directory, handler);

@@ -5,15 +5,17 @@ import net.openhft.chronicle.bytes.BytesStore;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A block of a cycle file, mapped for the writer. An excerpt begins in it, and may end in the overlap behind it, which the next block begins with.
- * Its bytes come first, then the word that publishes them, so that whoever sees the word sees them too.
+ * A block of a cycle file, memory-mapped for writing. An excerpt that starts in the block may end in the mapping's
+ * overlap with the next one. Its content is written before its header word, so a reader that sees the word also sees
+ * the content.
  *
- * <p>Made by the {@link JournalHelper}, with all that Chronicle is to be asked for; after that for the writer's thread alone, on which it allocates nothing.
+ * <p>The {@link JournalHelper} creates it and makes all calls to Chronicle. The writer thread then uses it without
+ * allocating.
  */
 final class MappedBlock {
     private static final int CACHE_LINE_LENGTH = 64;
 
-    /** A usual command with all that stands around it. */
+    /** Enough for a typical command with its headers. */
     private static final int PREFETCHED_LENGTH = 5 * CACHE_LINE_LENGTH;
 
     private final BytesStore<?, ?> mapping;
@@ -22,7 +24,7 @@ final class MappedBlock {
     private final long end;
     private boolean isPrefetched;
 
-    /** A block that somebody holds as long as it is written to. */
+    /** Wraps a Chronicle mapping, which the caller must keep reserved while the block is written. */
     MappedBlock(final BytesStore<?, ?> mapping) {
         this.mapping = mapping;
         this.start = mapping.start();
@@ -30,27 +32,29 @@ final class MappedBlock {
         this.memory = new UnsafeBuffer(mapping.addressForWrite(start), (int) (mapping.realCapacity() - start));
     }
 
-    /** As Chronicle made it. */
     BytesStore<?, ?> mapping() {
         return mapping;
     }
 
-    /** Offset in the file where the next one begins. */
+    /** Returns the file offset at which the next block starts. */
     long end() {
         return end;
     }
 
-    /** Whether an excerpt may begin at an offset of the file. */
+    /** Returns whether a file offset is in this block, excluding the overlap. */
     boolean contains(final long offset) {
         return start <= offset && offset < end;
     }
 
-    /** Where an offset of the file is in memory. */
+    /** Returns the memory address of a file offset. */
     long address(final long offset) {
         return memory.addressOffset() + offset - start;
     }
 
-    /** Writes what remains in the buffer as the bytes of an excerpt. The file must have blocks for it: else it is a fault, of which the JVM tells when it likes. */
+    /**
+     * Writes the buffer's remaining bytes as an excerpt's content. The disk blocks must be preallocated: otherwise a
+     * full disk causes a fault, which the JVM reports at an arbitrary later point.
+     */
     void write(final long excerptOffset, final ByteBuffer content) {
         memory.putBytes(
                 (int) (excerptOffset - start) + ExcerptCursor.WORD_LENGTH,
@@ -59,18 +63,20 @@ final class MappedBlock {
                 content.remaining());
     }
 
-    /** Publishes an excerpt whose bytes are written. Their length must be a multiple of that of the word. */
+    /**
+     * Makes an excerpt visible by writing its header word. The content must be written, and its length a multiple of 4.
+     */
     void publish(final long excerptOffset, final int length) {
         memory.putIntRelease((int) (excerptOffset - start), length);
         isPrefetched = false;
     }
 
     /**
-     * Has the processor fetch the memory that the next excerpt goes to, once after each, by zeros where nothing stands. Stores become visible in
-     * the order of the program: a reply that is written after the excerpt would wait for that memory too.
+     * Loads the cache lines for the next excerpt by storing zeros into the unused space, once per excerpt. Stores
+     * become visible in program order, so a cache miss here would also delay the reply that follows.
      *
-     * @param offset      in the file after the last excerpt.
-     * @param allottedEnd offset up to which the file has blocks of the disk.
+     * @param offset the file offset after the last excerpt.
+     * @param allottedEnd the offset up to which the file's disk blocks are allocated.
      */
     void prefetch(final long offset, final long allottedEnd) {
         if (!isPrefetched && offset + PREFETCHED_LENGTH <= Math.min(end, allottedEnd)) {

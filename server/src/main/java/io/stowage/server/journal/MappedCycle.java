@@ -11,7 +11,7 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A cycle file mapped for reading, which may still grow under its writer. Single-threaded. */
+/** A cycle file mapped for reading, which a writer may still be extending. Not thread-safe. */
 final class MappedCycle implements AutoCloseable {
     private final CycleFile file;
     private final FileChannel channel;
@@ -38,12 +38,14 @@ final class MappedCycle implements AutoCloseable {
         return buffer;
     }
 
-    /** Mapped bytes that the file really has; touching a mapping beyond the end of its file is a fault. */
+    /**
+     * Returns the file's length at the last refresh. Accessing the mapping beyond the end of the file causes a fault.
+     */
     int length() {
         return length;
     }
 
-    /** Takes in what the writer appended to the file, or a recovery cut off it, since the last time. */
+    /** Updates the length, and the mapping if necessary, after the file has grown or been truncated. */
     void refresh() {
         try {
             final int size = (int) Math.min(channel.size(), Integer.MAX_VALUE);
@@ -59,7 +61,7 @@ final class MappedCycle implements AutoCloseable {
         }
     }
 
-    /** The checksum of a batch: everything after the checksum's own field, then the word before it. */
+    /** Computes a batch's checksum: over everything after the checksum field, and then the word before it. */
     int crc(final int batchOffset, final int batchLength) {
         final MappedByteBuffer mapped = Objects.requireNonNull(bytes, "nothing is mapped");
         crc.reset();

@@ -12,7 +12,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who owns a journal's directory, and by which rules its log is decided. Little endian:
+ * The content of {@code journal.mark}, which records a data directory's owner, cluster and feature level. The format is
+ * little-endian:
  *
  * <pre>
  *   0                   1                   2                   3
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *  +---------------------------------------------------------------+
  *  |                        Magic ("SWJM")                         |
  *  +---------------------------------------------------------------+
- *  |                      Level of the Rules                       |
+ *  |                         Feature Level                         |
  *  +---------------------------------------------------------------+
  *  |                      Process Id of the Owner                  |
  *  |                                                               |
@@ -39,18 +40,19 @@ import org.jspecify.annotations.Nullable;
  *  +---------------------------------------------------------------+
  *  |              CRC32C of everything before this field           |
  *  +---------------------------------------------------------------+
- *  |     First Version that Knows the Level (major, minor)         |
+ *  |     First Release that Supports the Level (major, minor)      |
  *  +---------------------------------------------------------------+
  * </pre>
  *
- * <p>The first two fields stay where they are, so that a program that does not know the level says so before it touches anything; version 0.1, which knows
- * no levels, takes it for a newer format.
+ * <p>The first two fields must never move, so that a release that does not support the level refuses the directory
+ * before changing anything. Version 0.1, which predates feature levels, reads the level as a format version.
  *
- * @param level          of the rules, see {@link RulesLevel}.
- * @param pid            of the owner, or of the last one.
- * @param startTimeMs    when the owner took the directory, in ms since 1970.
- * @param clusterHigh    upper half of the cluster's UUID, 0 until it is known.
- * @param closedPosition of the log when it was last closed in order; {@link #NOT_CLOSED} while it is open or after a crash.
+ * @param level the feature level; see {@link RulesLevel}.
+ * @param pid the process ID of the current or last owner.
+ * @param startTimeMs when the owner locked the directory, in epoch milliseconds.
+ * @param clusterHigh the upper half of the cluster's UUID, or 0 until it is known.
+ * @param closedPosition the log position at the last clean close; {@link #NOT_CLOSED} while the journal is open or
+ *     after a crash.
  */
 public record MarkFile(int level, long pid, long startTimeMs, long clusterHigh, long clusterLow, long closedPosition) {
     /** Closed position of a journal that is open, or whose process died. */
@@ -69,10 +71,10 @@ public record MarkFile(int level, long pid, long startTimeMs, long clusterHigh, 
     static final int LENGTH = RELEASE_OFFSET + Integer.BYTES;
 
     /**
-     * Reads the mark of a directory.
+     * Reads a data directory's mark file.
      *
-     * @return the mark, or null if there is none (or only one that was torn while it was first written).
-     * @throws JournalException if it is not a mark of this program, names a level that this one does not know, or cannot be read.
+     * @return its content, or null if it is missing, empty or torn.
+     * @throws JournalException if it is not a Stowage mark file, has an unsupported feature level, or cannot be read.
      */
     public static @Nullable MarkFile read(final Path directory) {
         final Path path = directory.resolve(JournalFiles.MARK_FILE);
@@ -114,7 +116,7 @@ public record MarkFile(int level, long pid, long startTimeMs, long clusterHigh, 
                 bytes.getLong(CLOSED_POSITION_OFFSET));
     }
 
-    /** Writes the mark of a directory. */
+    /** Writes the mark file in place, and optionally flushes it. */
     void write(final Path directory, final boolean isForced) throws IOException {
         final ByteBuffer bytes = ByteBuffer.allocate(LENGTH).order(ByteOrder.LITTLE_ENDIAN);
         bytes.putInt(MAGIC_OFFSET, MAGIC);

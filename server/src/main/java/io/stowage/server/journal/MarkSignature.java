@@ -13,22 +13,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Tells a directory from its copy. Behind the {@link MarkFile}, in 8 bytes, stands the change time (ctime) of an empty file, the stamp. The kernel alone sets that time, so
- * no copy brings it along. The stamp is made anew at each start and stop, so an older mark does not fit it even where a restore leaves the stamp alone. Released versions
- * leave both as they are.
+ * Detects whether a data directory is a copy. The 8 bytes after the {@link MarkFile} content hold the change time
+ * (ctime) of an empty stamp file. Only the kernel sets that time, so no copy preserves it. The stamp is recreated at
+ * each start and stop, so a restored mark file does not match even if the restore leaves the stamp alone. Older
+ * releases change neither the signature nor the stamp.
  */
 final class MarkSignature {
-    /** Fits no stamp. */
+    /** A signature that matches no stamp file. */
     private static final long OF_A_COPY = -1;
 
-    /** A file is made a moment before its first mark is written. */
+    /** The tolerance for comparing file times, since a mark file is created shortly before it is written. */
     private static final long MOMENT_MS = 2_000;
 
     private static final long LONGEST_TICK_NS = TimeUnit.MILLISECONDS.toNanos(11);
 
     private MarkSignature() {}
 
-    /** Whether the mark was written elsewhere, or has replaced a later one. */
+    /** Returns whether the mark file was copied from another directory, or restored over a newer one. */
     static boolean isOfAnother(final Path directory, final MarkFile mark) throws IOException {
         final Path file = directory.resolve(JournalFiles.MARK_FILE);
         final Path stamp = directory.resolve(JournalFiles.STAMP_FILE);
@@ -41,7 +42,10 @@ final class MarkSignature {
         return Files.exists(stamp) || isCopyOfReleased(file, mark);
     }
 
-    /** Released versions sign nothing: their mark is a copy if the file is younger than what it says, or was given an older time of writing. */
+    /**
+     * Returns whether an unsigned mark file, from an older release, is a copy: it was created after the start time that
+     * it records, or its modification time was set back.
+     */
     private static boolean isCopyOfReleased(final Path file, final MarkFile mark) throws IOException {
         final BasicFileAttributes times = Files.readAttributes(file, BasicFileAttributes.class);
         // Where a file system keeps no birth time, Java gives the time of the last write in its place.
@@ -50,21 +54,21 @@ final class MarkSignature {
         return isYounger || changed(file).toMillis() > times.lastModifiedTime().toMillis() + MOMENT_MS;
     }
 
-    /** From now on this directory is the original. */
+    /** Marks the directory as the original, by recreating the stamp file and recording its change time. */
     static void sign(final Path directory) throws IOException {
         final Path stamp = directory.resolve(JournalFiles.STAMP_FILE);
         Files.deleteIfExists(stamp);
         Files.createFile(stamp);
         JournalFiles.forceDirectory(directory);
         write(directory, changed(stamp).to(TimeUnit.NANOSECONDS));
-        // The kernel's time for files moves in ticks, and a copy that is made within this one would get the same.
+        // File times advance in kernel ticks. Wait for the next, or an immediate copy would get the same time.
         final long endNs = System.nanoTime() + LONGEST_TICK_NS;
         while (System.nanoTime() - endNs < 0) {
             LockSupport.parkNanos(endNs - System.nanoTime());
         }
     }
 
-    /** It stays a copy until it is signed, whatever is written in between. */
+    /** Marks the directory as a copy until it is signed, even if the mark file is rewritten. */
     static void keepAsCopy(final Path directory) throws IOException {
         write(directory, OF_A_COPY);
     }

@@ -11,18 +11,22 @@ import java.util.regex.Pattern;
 import net.openhft.chronicle.bytes.BytesStore;
 
 /**
- * Asks for large pages where the journal is written: one fault for 2 MiB and not 512 of them, each of which costs microseconds where
- * the machine is a virtual one.
+ * Requests huge pages for the journal's mappings with {@code madvise}. That takes one page fault per 2 MiB rather than
+ * 512, each of which costs microseconds in a virtual machine.
  *
- * <p>Not for a journal that is forced with each batch: whatever is written to a large page, all of it is dirty, and goes to the disk.
+ * <p>It is not used if every batch is flushed, because any write dirties a whole huge page, all of which is then
+ * written to disk.
  */
 final class PageAdvice {
-    /** Bytes of a large page: that of x86-64, and of ARM with small pages of 4 KiB. */
+    /** The huge page size on x86-64, and on ARM with 4 KiB base pages. */
     static final int LARGE_PAGE_LENGTH = 2 << 20;
 
     private static final int SMALL_PAGES_LENGTH = 512 << 10;
 
-    /** File systems and the Linux since which they have large pages; on others the advice would bring 512 small ones with each fault. */
+    /**
+     * The Linux version from which each file system supports huge pages. Without support, the advice would load 512
+     * small pages per fault.
+     */
     private static final Map<String, Release> SINCE = Map.of("xfs", new Release(5, 18), "ext4", new Release(6, 16));
 
     private static final Pattern RELEASE = Pattern.compile("(\\d+)\\.(\\d+)");
@@ -33,13 +37,13 @@ final class PageAdvice {
         this.hasLargePages = hasLargePages;
     }
 
-    /** For the files of a directory. */
+    /** Returns the advice suited to a directory's file system. */
     static PageAdvice in(final Path directory) throws IOException {
         return new PageAdvice(hasLargePages(
                 Files.getFileStore(directory).type(), System.getProperty("os.name"), System.getProperty("os.version")));
     }
 
-    /** Whether files of a kind of file system are held in large pages, by what the JVM tells of the system. */
+    /** Returns whether a file system type supports huge pages on the given operating system and kernel release. */
     static boolean hasLargePages(final String fileSystem, final String system, final String release) {
         final Release since = SINCE.get(fileSystem);
         return since != null
@@ -47,19 +51,22 @@ final class PageAdvice {
                 && RELEASE.matcher(release).results().limit(1).map(Release::of).anyMatch(since::isAtMost);
     }
 
-    /** So many bytes at once, where pages are brought into memory: one large page, or as many small ones as do not hold up the kernel. */
+    /**
+     * Returns how many bytes to pre-fault per system call: one huge page, or few enough small pages to keep the call
+     * short.
+     */
     int pieceLength() {
         return hasLargePages ? LARGE_PAGE_LENGTH : SMALL_PAGES_LENGTH;
     }
 
     /**
-     * Gives it for a mapped block of a file, as far as the file has blocks of the disk: a fault of a large page wants them for all of it.
-     * What the kernel answers does not matter.
+     * Applies the advice to the preallocated part of a mapped block, because faulting in a huge page needs disk blocks
+     * for all of it. Failures are ignored.
      */
     void give(final BytesStore<?, ?> block, final long allottedEnd) {
         final long end = Math.min(allottedEnd, block.realCapacity());
         if (end > block.start()) {
-            // Else each fault has the kernel read ahead what was never written, megabytes on some devices.
+            // Otherwise each fault triggers read-ahead of unwritten data, megabytes on some devices.
             MemoryPages.adviseRandomAccess(pages(block, end));
         }
         final long largeEnd = end & -LARGE_PAGE_LENGTH;

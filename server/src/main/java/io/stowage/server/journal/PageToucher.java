@@ -10,12 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the pages that the writer comes to next into memory, on a thread of its own: the first write to a page of a mapped file is a
- * fault, which costs many times what the bytes cost. Where the kernel does not do it ({@code MADV_POPULATE_WRITE}, Linux 5.14) the
- * writer takes its faults itself.
+ * Pre-faults the journal's pages ahead of the writer, on its own thread, because the page fault of a first write costs
+ * far more than the write. If the kernel lacks {@code MADV_POPULATE_WRITE} (Linux 5.14), the writer takes the faults
+ * itself.
  *
- * <p>The pages may be unmapped meanwhile, for the writer does not wait: then the kernel refuses, or populates what is mapped
- * there now; no byte changes in any case.
+ * <p>The writer does not wait, so the pages may be unmapped meanwhile. The call then fails or populates whatever is
+ * mapped there now; no data changes either way.
  */
 final class PageToucher implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(PageToucher.class);
@@ -25,10 +25,16 @@ final class PageToucher implements AutoCloseable {
     private static final int COUNT_BITS = 16;
     private static final long NOTHING = 0;
 
-    /** Once may be a file that was rolled meanwhile; so often in a row, the kernel cannot do it. */
+    /**
+     * Consecutive failures after which pre-faulting is disabled. A single one may be due to a file that was just
+     * rolled.
+     */
     private static final int REFUSALS = 3;
 
-    /** Number of the first page, and how many they are in the low bits: one word, so that it is handed over as a whole. */
+    /**
+     * The pending request: the first page number, with the page count in the low bits, packed so that it is passed
+     * atomically.
+     */
     private final AtomicLong wanted = new AtomicLong(NOTHING);
 
     private final int pieceLength;
@@ -41,8 +47,8 @@ final class PageToucher implements AutoCloseable {
     /**
      * Starts the thread.
      *
-     * @param pieceLength bytes at once: the kernel may hold on to the processor until it is through with them, for milliseconds where it
-     *                    has to find the memory first, and the loop may be the one that waits for that processor.
+     * @param pieceLength the bytes to pre-fault per system call. A call may occupy a CPU for milliseconds under memory
+     *     pressure, and the main loop may be waiting for that CPU.
      */
     PageToucher(final int pieceLength) {
         this.pieceLength = pieceLength;
@@ -50,8 +56,8 @@ final class PageToucher implements AutoCloseable {
     }
 
     /**
-     * Asks for whole pages, fewer than 65,536; what was asked for before and not begun yet is forgotten. By the writer's thread, which
-     * does not wait and allocates nothing.
+     * Requests pre-faulting of fewer than 65,536 whole pages, replacing any request not yet started. Called on the
+     * writer thread; neither blocks nor allocates.
      */
     void touch(final long address, final long length) {
         if (!isRefused) {
@@ -61,8 +67,8 @@ final class PageToucher implements AutoCloseable {
     }
 
     /**
-     * Forgets what was asked for, and waits until nothing is being brought in: a page that the file has no use for any more would take blocks
-     * of the disk. By any thread.
+     * Cancels the pending request and waits for a running one, so that pages no longer needed do not allocate disk
+     * blocks. Thread-safe.
      */
     void forget() {
         wanted.set(NOTHING);
@@ -88,7 +94,7 @@ final class PageToucher implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("restricted") // The kernel checks the range; nothing reads or writes it by the segment.
+    @SuppressWarnings("restricted") // The kernel checks the range, and the segment is never read or written.
     private void populate(final long address, final long length) {
         final MemorySegment pages = MemorySegment.ofAddress(address).reinterpret(length);
         for (long done = 0; done < length; done += pieceLength) {

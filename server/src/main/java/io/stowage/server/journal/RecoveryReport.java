@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What opening a journal found.
+ * The result of recovering a journal.
  *
- * @param position  after the last good entry: where the log goes on.
- * @param nextCycle number of the cycle that the next run begins.
- * @param cutBytes  of the file that belonged to no whole batch and were cut off; 0 if the journal ended cleanly.
- * @param cutFiles  where the cut bytes were put aside.
- * @param message   one line on what was cut, for the log; null if nothing was.
+ * @param position the position after the last valid entry, where the log continues.
+ * @param nextCycle the first cycle number of the next run.
+ * @param cutBytes the number of bytes truncated, or 0 if the journal ended cleanly.
+ * @param cutFiles the files in which the truncated bytes were saved.
+ * @param message a log line about any truncation or possible loss, or null.
  */
 public record RecoveryReport(
         long position,

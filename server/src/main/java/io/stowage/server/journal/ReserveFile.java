@@ -13,7 +13,7 @@ public final class ReserveFile {
 
     private long heldBytes;
 
-    /** The file may exist from an earlier run. */
+    /** Creates a reserve at the given path, where a file may remain from an earlier run. */
     public ReserveFile(final Path file) {
         this.file = file;
     }
@@ -29,7 +29,7 @@ public final class ReserveFile {
         }
     }
 
-    /** Returns the blocks to the file system; false if there was no reserve. */
+    /** Frees the reserved blocks. Returns false if there was no reserve. */
     public boolean release() throws IOException {
         heldBytes = 0;
         return Files.deleteIfExists(file);

@@ -5,7 +5,7 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Watches the free space of the file system that a journal lies on. One thread at a time. */
+/** Tracks the free space of the journal's file system. Not thread-safe. */
 final class SpaceWatch {
     private final FileStore store;
     private final long minFreeBytes;
@@ -17,12 +17,12 @@ final class SpaceWatch {
         look();
     }
 
-    /** Asks the file system, which costs a system call and a small object. */
+    /** Measures the free space, which costs a system call and a small allocation. */
     void look() throws IOException {
         freeBytes = store.getUsableSpace();
     }
 
-    /** At the last look, bytes. */
+    /** Returns the free space at the last measurement. */
     long freeBytes() {
         return freeBytes;
     }

@@ -1,16 +1,17 @@
 package io.stowage.server.journal;
 
-/** What a committed batch survives. */
+/** The durability of a committed journal batch. */
 public enum SyncLevel {
     /**
-     * The death of the process, kill -9 included: the batch is in the page cache of the operating system. A power loss or a
-     * crash of the operating system may take the newest batches, or leave holes between them, at the first of which the next start cuts the journal.
+     * The batch is in the operating system's page cache, and survives a process crash, including {@code kill -9}. A
+     * power loss or system crash may lose the newest batches or leave holes; the next start truncates the journal at
+     * the first hole.
      */
     PROCESS,
 
     /**
-     * Power loss as well, as far as the drive keeps its word about flushes: each commit forces the cycle file, and a new file's
-     * directory, before it returns.
+     * The batch also survives a power loss, if the drive honours flushes. Each commit flushes the cycle file, and a new
+     * file's directory, before it returns.
      */
     BATCH
 }

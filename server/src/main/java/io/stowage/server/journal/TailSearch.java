@@ -3,8 +3,8 @@ package io.stowage.server.journal;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Looks at everything behind the last good batch of a cycle file, to tell a torn tail (nothing valid follows) from a damaged
- * middle (something does). It looks at each place where a batch could begin, and believes no length that it has not checked.
+ * Searches a cycle file for valid batches after the last good one, to distinguish a torn tail (none follows) from
+ * damage (one does). It tries every aligned offset, and trusts no unverified length.
  */
 final class TailSearch {
     private final boolean validFollows;
@@ -16,9 +16,10 @@ final class TailSearch {
     }
 
     /**
-     * Searches.
+     * Searches the rest of the file.
      *
-     * @param goodEnd offset after the last good batch; between there and the cursor lies what passes for Chronicle's own.
+     * @param goodEnd the offset after the last good batch. The data from there to the cursor appeared to be Chronicle's
+     *     metadata, and is searched too.
      */
     static TailSearch behind(final MappedCycle cycle, final ExcerptCursor cursor, final int goodEnd) {
         final UnsafeBuffer buffer = cycle.buffer();
@@ -27,7 +28,7 @@ final class TailSearch {
         for (int at = goodEnd; at + Integer.BYTES <= length; at += Integer.BYTES) {
             if (buffer.getInt(at) != 0) {
                 usedEnd = Math.max(usedEnd, at + Integer.BYTES);
-                // In this order: a live writer may have copied its next batch since the search began.
+                // The order matters: a running writer may have copied its next batch since the search began.
                 if (cursor.isBatchAt(at) && (at < cursor.offset() || at >= cursor.searchOffset())) {
                     return new TailSearch(true, usedEnd);
                 }
@@ -41,12 +42,12 @@ final class TailSearch {
         return new TailSearch(false, usedEnd);
     }
 
-    /** Whether a valid batch lies behind. */
+    /** Returns whether a valid batch was found after the invalid data. */
     boolean validFollows() {
         return validFollows;
     }
 
-    /** Offset after the last byte that is not zero; the end of the good batches if there is none. */
+    /** Returns the offset after the last non-zero byte, which is at least the end of the good batches. */
     int usedEnd() {
         return usedEnd;
     }

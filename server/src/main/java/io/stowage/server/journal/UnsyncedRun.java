@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 record UnsyncedRun(long position, String bootId) {
     private static final Pattern CONTENT = Pattern.compile("(\\d{1,18}) (\\S*)\n");
 
-    /** Null if there is none. A damaged file counts as none, so it excuses no other damage. */
+    /**
+     * Reads the file, or returns null if it is missing. A damaged file counts as missing, so that it cannot excuse
+     * damage to the journal.
+     */
     static @Nullable UnsyncedRun read(final Path directory) throws IOException {
         if (!Files.exists(file(directory))) {
             return null;
@@ -32,7 +35,7 @@ record UnsyncedRun(long position, String bootId) {
         DurableFiles.replace(file(directory), position + " " + currentBootId() + "\n");
     }
 
-    /** Call it only when the whole journal is synced. */
+    /** Deletes the file. Call only when the whole journal is flushed. */
     static void end(final Path directory) {
         try {
             if (Files.deleteIfExists(file(directory))) {
@@ -43,7 +46,10 @@ record UnsyncedRun(long position, String bootId) {
         }
     }
 
-    /** Whether the machine has restarted since, so that the end of the run can be missing without a trace. */
+    /**
+     * Returns whether the machine has rebooted since the run began, so that its last entries may be lost without a
+     * trace.
+     */
     boolean isOfEarlierBoot() {
         return !bootId.equals(currentBootId());
     }

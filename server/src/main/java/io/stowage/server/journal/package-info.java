@@ -1,10 +1,10 @@
 /**
- * The journal: a bounded batch of opaque commands is one excerpt of a Chronicle Queue, with a running byte position and a
- * checksum, so that a torn tail is cut, a damaged middle is refused, and nothing is ever skipped.
+ * The journal, a write-ahead log of opaque commands. Each batch is one Chronicle Queue excerpt with a byte position and
+ * a checksum, so that recovery truncates a torn tail, refuses other damage, and never skips an entry.
  *
- * <p>Chronicle Queue makes each file, begins it and ends it, and opens none of an earlier run; appending, reading and recovery go over the cycle
- * files themselves, so that no state of a dead process (locks, indexes, end markers) can stop or mislead a start. Knows
- * nothing of the engine. Called by the hosts of the server and by the journal tools.
+ * <p>Chronicle Queue creates, starts and ends each file, and never opens those of an earlier run. Appending, reading
+ * and recovery access the files directly, so that locks, indexes or end markers left by a dead process cannot block or
+ * mislead a start. The package does not interpret commands. Servers, members and the journal tools use it.
  */
 @NullMarked
 package io.stowage.server.journal;

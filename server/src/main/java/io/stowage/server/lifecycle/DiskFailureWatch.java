@@ -47,7 +47,10 @@ public final class DiskFailureWatch implements AutoCloseable {
         }
     }
 
-    /** Whether a flush takes several seconds, or just did: a thread notices that it has timed out only when the disk responds again. */
+    /**
+     * Returns whether a flush has been running for several seconds, or a recent one took that long. Recent ones count
+     * because a blocked thread notices its timeout only when the disk responds again.
+     */
     public boolean isUnresponsive() {
         return isOverdue() || System.nanoTime() - suspectUntilNs < 0;
     }

@@ -13,9 +13,12 @@ import java.util.stream.Stream;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
-/** Recognises failures of the data directory's disk among other errors, and words them. Thread-safe. */
+/**
+ * Recognises errors caused by the data directory's disk, and turns them into failures with a clear message.
+ * Thread-safe.
+ */
 public final class DiskFaults {
-    /** A disk with less free space counts as the cause of a failed write. */
+    /** A failed write is attributed to a full disk if less than this is free. */
     public static final long FULL_BYTES = 4 << 20;
 
     private static final String READ_ONLY = "Read-only file system";
@@ -23,12 +26,11 @@ public final class DiskFaults {
 
     private final Path directory;
 
-    /** For the disk of a data directory. */
     public DiskFaults(final Path directory) {
         this.directory = directory;
     }
 
-    /** The failure to report when an access to the disk has failed with this error. */
+    /** Returns the failure to report for a disk access that failed with the given error. */
     public HostFailedException failure(final Throwable error) {
         if (mentions(error, READ_ONLY)) {
             return failure("is read-only; check the kernel log, then repair and remount the file system", error);
@@ -39,7 +41,7 @@ public final class DiskFaults {
         return failure("failed (" + chain(error).toList().getLast() + "); check the disk and the kernel log", error);
     }
 
-    /** The disk fault behind an error of any origin, or null if nothing points to the disk. */
+    /** Returns the disk failure that caused an arbitrary error, or null if nothing points to the disk. */
     public @Nullable HostFailedException behind(final Throwable error) {
         final boolean isFileError = chain(error).anyMatch(each -> isFileError(each) || each instanceof InternalError);
         final boolean isReadOnly = mentions(error, READ_ONLY) && !Files.isWritable(directory);
@@ -49,8 +51,8 @@ public final class DiskFaults {
     }
 
     /**
-     * The error handler for Aeron's archive and consensus module. After a failed write or flush, they abandon the recording and retry
-     * elections forever, so this handler stops the host.
+     * Returns the error handler for Aeron's archive and consensus module. After a failed write or flush, they abandon
+     * the recording and retry elections forever, so this handler stops the host.
      */
     public ErrorHandler escalatingTo(final ErrorHandler errors) {
         return error -> errors.onError(
@@ -68,7 +70,10 @@ public final class DiskFaults {
         return new HostFailedException("the disk of " + directory + ' ' + what, error);
     }
 
-    /** Not network errors, which are subclasses, nor a missing file: a peer may ask for log that has just been deleted. */
+    /**
+     * Returns whether an error is a general file I/O error. Subclasses are excluded: they are network errors, or a
+     * missing file because a peer requested a part of the log that was just deleted.
+     */
     private static boolean isFileError(final Throwable error) {
         return error.getClass() == IOException.class || error.getClass() == FileSystemException.class;
     }

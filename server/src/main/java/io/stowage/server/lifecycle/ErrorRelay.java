@@ -6,33 +6,36 @@ import java.util.function.Consumer;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the errors of all parts: to the error log once it is open, and to the handler of the caller. Thread-safe. */
+/**
+ * Forwards the errors of all components to the application's handler, and to the error log once that is open.
+ * Thread-safe.
+ */
 public final class ErrorRelay implements ErrorHandler {
     private final @Nullable ErrorHandler second;
     private final CompletableFuture<HostFailedException> failure = new CompletableFuture<>();
     private volatile @Nullable ServerErrorLog log;
 
     /**
-     * A relay without an error log yet.
+     * Creates a relay that has no error log yet.
      *
-     * @param second handler of the caller, or null.
+     * @param second the application's error handler, or null.
      */
     public ErrorRelay(final @Nullable ErrorHandler second) {
         this.second = second;
     }
 
-    /** From now on errors are counted there too. */
+    /** Sets the error log that records all later errors. */
     public void log(final ServerErrorLog opened) {
         log = opened;
     }
 
-    /** How many there were: errors since the log was opened, distinct or not. */
+    /** Returns the number of errors since the log was opened, including repeats. */
     public long count() {
         final ServerErrorLog current = log;
         return current == null ? 0 : current.count();
     }
 
-    /** The first fatal error, or null. */
+    /** Returns the first fatal error, or null. */
     public @Nullable HostFailedException failure() {
         return failure.isDone() ? failure.join() : null;
     }

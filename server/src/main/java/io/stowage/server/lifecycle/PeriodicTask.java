@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 
 /**
- * Runs a task every so often until it is closed: on a daemon thread of its own, which sleeps in between. What the task throws is told to
- * a handler, and the task is run again.
+ * Runs a task periodically on its own daemon thread, until closed. An exception goes to the error handler and does not
+ * prevent later runs.
  */
 public final class PeriodicTask {
     private final long intervalMs;
@@ -17,11 +17,11 @@ public final class PeriodicTask {
     private volatile boolean isEnded;
 
     /**
-     * Not started yet.
+     * Creates the periodic task without starting it.
      *
-     * @param intervalMs   from the end of one run to the next, and before the first.
-     * @param task         to be run; it may pause and end itself.
-     * @param errorHandler told what the task throws, on its thread; may end it.
+     * @param intervalMs the delay before the first run and between runs.
+     * @param task the work, which may call {@link #pause} and {@link #end}.
+     * @param errorHandler receives the task's exceptions on the task's thread, and may end the task.
      */
     public PeriodicTask(
             final String threadName, final long intervalMs, final Runnable task, final ErrorHandler errorHandler) {
@@ -32,28 +32,31 @@ public final class PeriodicTask {
         thread.setDaemon(true);
     }
 
-    /** Starts the thread. Once. */
+    /** Starts the thread. Call only once. */
     public void start() {
         thread.start();
     }
 
-    /** Ends the sleep at hand, or else the next one. By any thread. */
+    /** Cuts short the current sleep, or the next one if the task is running. Thread-safe. */
     public void wake() {
         wakeUps.release();
     }
 
-    /** Has no other run begin, and ends a pause. By any thread, the task's among them; does not wait. */
+    /** Prevents further runs and ends any pause, without waiting. Any thread may call it, including the task's own. */
     public void end() {
         isEnded = true;
         wake();
     }
 
-    /** Whether the task has to come to an end: true once it was ended or closed. */
+    /** Returns whether the task has been ended or closed, so that a long run can stop early. */
     public boolean isEnded() {
         return isEnded;
     }
 
-    /** Sleeps, by the task itself, until it is woken or the time is over: false where the task has to come to an end. */
+    /**
+     * Sleeps until woken or the timeout passes, and returns false if the task should stop. Call only from the task
+     * itself.
+     */
     public boolean pause(final long timeoutMs) {
         try {
             if (!isEnded && wakeUps.tryAcquire(timeoutMs, TimeUnit.MILLISECONDS)) {
@@ -76,11 +79,7 @@ public final class PeriodicTask {
         }
     }
 
-    /**
-     * Ends the task, and waits for what it is at.
-     *
-     * @param timeoutMs to wait at most.
-     */
+    /** Ends the task, and waits up to the timeout for the current run to finish. */
     public void close(final long timeoutMs) {
         end();
         try {

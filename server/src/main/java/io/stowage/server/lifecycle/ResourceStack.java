@@ -4,28 +4,23 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** What a host has opened, to be closed in the opposite order, whether its start succeeded or not. Single-threaded. */
+/** Closes a host's resources in the reverse order of opening, also after a failed start. Not thread-safe. */
 public final class ResourceStack {
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
-    /** Nothing yet. */
     public ResourceStack() {}
 
-    /**
-     * Keeps a resource until it is closed here.
-     *
-     * @param resource to be closed.
-     */
+    /** Registers a resource for {@link #closeAll}, and returns it. */
     public <T extends AutoCloseable> T keep(final T resource) {
         resources.push(resource);
         return resource;
     }
 
     /**
-     * Closes everything, newest first, whatever fails on the way.
+     * Closes all resources, newest first, even if some fail to close.
      *
-     * @param before what has failed already, or null.
-     * @return the first failure, which carries the others; null if there was none.
+     * @param before an earlier failure, or null.
+     * @return the first failure, with later ones added as suppressed; null if there was none.
      */
     public @Nullable Throwable closeAll(final @Nullable Throwable before) {
         Throwable failed = before;

@@ -19,14 +19,14 @@ import org.agrona.concurrent.errors.ErrorLogReader;
 import org.agrona.concurrent.errors.LoggingErrorHandler;
 
 /**
- * The file that counts distinct errors instead of repeating them. It lies in the directory of the server; the one of the run
- * before is kept beside it. Recording is thread-safe.
+ * The error log in the data directory, which stores each distinct error once, with a count. The log of the previous run
+ * is kept next to it. Recording is thread-safe.
  */
 public final class ServerErrorLog implements AutoCloseable {
-    /** Name of the file in the directory of the server. */
+    /** The name of the error log in the data directory. */
     public static final String FILE = "errors.dat";
 
-    /** Name of the file of the run before. */
+    /** The name of the previous run's error log. */
     public static final String PREVIOUS_FILE = "errors.previous.dat";
 
     /** Length of the file, bytes. */
@@ -46,11 +46,11 @@ public final class ServerErrorLog implements AutoCloseable {
     }
 
     /**
-     * Opens a new log, and keeps the one of the run before.
+     * Opens a new error log, after renaming that of the previous run.
      *
-     * @param directory of the server, which the caller owns.
+     * @param directory the data directory, which the caller must have locked.
      * @return the log, to be closed by the caller.
-     * @throws ServerException if the file cannot be made.
+     * @throws ServerException if the old log cannot be renamed.
      */
     public static ServerErrorLog open(final Path directory, final EpochClock clock) {
         final Path file = directory.resolve(FILE);
@@ -66,13 +66,13 @@ public final class ServerErrorLog implements AutoCloseable {
                 mapped, new LoggingErrorHandler(new DistinctErrorLog(new UnsafeBuffer(mapped), clock)));
     }
 
-    /** Reads the errors of a server, running or not. */
+    /** Reads the current error log of a running or stopped server, and returns the number of distinct errors. */
     public static int read(final Path directory, final ErrorConsumer consumer) {
         return read(directory, FILE, consumer);
     }
 
     /**
-     * Reads the errors of a server, running or not.
+     * Reads an error log of a running or stopped server, and returns the number of distinct errors.
      *
      * @param name {@link #FILE} or {@link #PREVIOUS_FILE}.
      */
@@ -94,7 +94,10 @@ public final class ServerErrorLog implements AutoCloseable {
         handler.onError(firstOfKind(error));
     }
 
-    /** Those that differ by a port or a session alone are one: a client process that dies has hundreds, which would fill the log. */
+    /**
+     * Returns the first recorded error that differs from this one only in numbers, such as a port or session ID, or
+     * else the error itself. A dying client process causes hundreds of such errors, which would fill the log.
+     */
     private Throwable firstOfKind(final Throwable error) {
         final StackTraceElement[] stack = error.getStackTrace();
         final String kind = error.getClass().getName()
@@ -110,7 +113,7 @@ public final class ServerErrorLog implements AutoCloseable {
         return error;
     }
 
-    /** Errors since the start, distinct or not. */
+    /** Returns the number of errors since the start, including repeats. */
     long count() {
         return count.get();
     }

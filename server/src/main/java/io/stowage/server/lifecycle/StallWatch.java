@@ -17,7 +17,7 @@ public final class StallWatch {
     private int idleChecks;
     private volatile boolean isStalled;
 
-    /** The progress is any number that keeps changing while the thread is healthy. */
+    /** Creates the watch. {@code progress} supplies any number that keeps changing while the thread is healthy. */
     public StallWatch(final LongSupplier progress, final Runnable stop) {
         this.progress = progress;
         this.stop = stop;
@@ -34,7 +34,7 @@ public final class StallWatch {
         }
     }
 
-    /** May be called from any thread. */
+    /** Returns whether the thread has made no progress for one timeout. Thread-safe. */
     public boolean isStalled() {
         return isStalled;
     }

@@ -12,7 +12,7 @@ public final class VitalThreads implements ThreadFactory {
     private final BooleanSupplier isEndExpected;
     private final Supplier<HostFailedException> ended;
 
-    /** Reports the end of a thread by its name. */
+    /** Creates a factory that reports an unexpected end with a generic message naming the thread. */
     public VitalThreads(final ErrorHandler errors, final BooleanSupplier isEndExpected) {
         this(
                 errors,
@@ -22,7 +22,7 @@ public final class VitalThreads implements ThreadFactory {
                         null));
     }
 
-    /** Asks {@code ended} for the cause when a thread ends without an exception. */
+    /** Creates a factory that gets the failure from {@code ended} when a thread ends without an exception. */
     public VitalThreads(
             final ErrorHandler errors, final BooleanSupplier isEndExpected, final Supplier<HostFailedException> ended) {
         this.errors = errors;
@@ -44,7 +44,7 @@ public final class VitalThreads implements ThreadFactory {
         });
     }
 
-    /** The failure to report for an uncaught exception. */
+    /** Returns the failure to report for an uncaught exception. */
     public static HostFailedException died(final Thread thread, final Throwable error) {
         return new HostFailedException("the thread " + thread.getName() + " died of " + error, error);
     }

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
 /**
- * Applies a journal to an engine, from the engine's position on. Replies go nowhere. The same journal gives the same state on
- * every host. Single-threaded.
+ * Applies a journal to an engine, starting at the engine's position and discarding replies. The same journal gives the
+ * same state on every host.
  */
 public final class JournalReplay {
     /** Stop position: the end of the journal. */
@@ -21,10 +21,10 @@ public final class JournalReplay {
     private JournalReplay() {}
 
     /**
-     * What was applied.
+     * The result of a replay.
      *
-     * @param position    of the last of them, bytes; where the engine stood if there was none.
-     * @param timestampMs of the last of them, milliseconds since 1970; 0 if there was none.
+     * @param position the engine's log position afterwards.
+     * @param timestampMs the time of the last applied entry in epoch milliseconds, or 0 if there was none.
      */
     public record Result(long entries, long position, long timestampMs) {}
 

@@ -1,16 +1,16 @@
 package io.stowage.server.replay;
 
-/** Told how far a replay has come. Called on its thread. */
+/** Receives progress reports of a replay, on the replaying thread. */
 @FunctionalInterface
 public interface ReplayProgress {
-    /** Tells nobody. */
+    /** Ignores all reports. */
     ReplayProgress NONE = (entries, position, timestampMs) -> {};
 
     /**
-     * The replay goes on from here.
+     * Reports the number of entries applied so far.
      *
-     * @param position    of the last of them, bytes.
-     * @param timestampMs of the last of them, milliseconds since 1970.
+     * @param position the log position of the last one.
+     * @param timestampMs its time, in epoch milliseconds.
      */
     void onProgress(long entries, long position, long timestampMs);
 }

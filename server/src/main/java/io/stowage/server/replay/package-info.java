@@ -1,7 +1,5 @@
 /**
- * A journal read into an engine, without a server: what the start of a server and the journal tools share.
- *
- * <p>Reads no clock and answers nobody. Everybody may use it.
+ * Replays a journal into an engine, for server startup and the journal tools. It reads no clock and sends no replies.
  */
 @NullMarked
 package io.stowage.server.replay;

@@ -8,33 +8,34 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who gets a session, at every door. A door reads the frames, keeps its handshakes, and carries the verdict: a {@link Refusal}, or null for
- * "go on". The checks are version, cluster, role, proof and room. A new door takes them in this order, by {@link #onRequest} and
- * {@link #onProof}; three doors cannot:
+ * Decides which clients get a session, for all listeners. A listener parses the frames, tracks its handshakes, and
+ * delivers the result: a {@link Refusal}, or null to proceed. The checks are version, cluster, role, proof and session
+ * limit. A new listener should use {@link #onRequest} and {@link #onProof}, as the standalone server does; the other
+ * three need a different order:
  *
  * <pre>
- *  door                   first                            then
- *  standalone server      version, cluster, role, room     proof, room
- *  member of a cluster    proof, by the leader alone       version, cluster, role, by all members, from the log
- *  datagrams              version                          role, proof, cluster, room
- *  TLS                    version, cluster, role           proof or certificate; room, by the host behind it
+ *  listener            first                           then
+ *  standalone server   version, cluster, role, limit   proof, limit
+ *  cluster member      proof, on the leader only       version, cluster, role, on all members, from the log
+ *  datagrams           version                         role, proof, cluster, limit
+ *  TLS                 version, cluster, role          proof or certificate; limit, checked by the host
  * </pre>
  *
- * <p>Aeron Cluster wants the proof before it lets a frame into the log, and rejects without words. A member closes a session that finds no room
- * by {@link SessionShares} without words too. The address of a datagram may be forged, so its sender is told nothing of the cluster before
- * the proof.
+ * <p>Aeron Cluster needs the proof before a frame enters the log, and rejects a client without a reason. A member also
+ * gives no reason when it closes a session that exceeds {@link SessionShares}. A datagram's source can be forged, so
+ * its sender learns nothing about the cluster before the proof.
  *
- * <p>Keeps nothing of a client (doors note their verdicts in {@link Refusals}), and may be asked by any thread.
+ * <p>Stateless and thread-safe. Listeners record the results in {@link Refusals}.
  */
 public final class Admission {
-    /** The sessions that are open behind a door. */
+    /** Counts a listener's open sessions. */
     public interface OpenSessions {
         int openCount();
 
         int openCount(Role role);
     }
 
-    /** What a member does with credentials. */
+    /** A member's response to a client's credentials. */
     public enum Step {
         ACCEPT,
         CHALLENGE,
@@ -61,12 +62,18 @@ public final class Admission {
         this.settings = settings;
     }
 
-    /** Whether a request is answered at all. Where anybody may connect, nobody may make this server send to a third party, not even a refusal. */
+    /**
+     * Returns whether a connect request may get any reply. A server without secrets never sends to a third party's
+     * address, not even a refusal.
+     */
     boolean mayAnswer(final ConnectAttempt attempt) {
         return !settings.secrets().isEmpty() || !attempt.isAnsweredElsewhere();
     }
 
-    /** A connect request: all that can be told before the challenge, so a full server spares the client the proof. */
+    /**
+     * Checks a connect request, and returns the refusal or null. It includes the session limit, so that a full server
+     * refuses before the challenge.
+     */
     public @Nullable Refusal onRequest(final ClientClaim claim, final boolean isLocal, final OpenSessions sessions) {
         final Refusal refusal = versionClusterAndRole(claim);
         if (refusal != null) {
@@ -75,7 +82,10 @@ public final class Admission {
         return settings.secrets().isEmpty() && !isLocal ? CREDENTIALS_NEEDED : room(claim, sessions);
     }
 
-    /** The answer to the challenge. Others may have taken the room since the request. */
+    /**
+     * Checks a challenge response, and returns the refusal or null. It rechecks the session limit, which may have been
+     * reached since the request.
+     */
     public @Nullable Refusal onProof(
             final ClientClaim claim,
             final boolean isLocal,
@@ -86,7 +96,9 @@ public final class Admission {
         return refusal != null ? refusal : room(claim, sessions);
     }
 
-    /** The credentials that Aeron Cluster or a member's archive is shown: a connect request. */
+    /**
+     * Decides how to handle a connect request that is presented as credentials to Aeron Cluster or a member's archive.
+     */
     public Step onCredentials(final ClientClaim claim, final boolean isLocal) {
         if (!isRole(claim.role())) {
             return Step.REJECT;
@@ -97,7 +109,10 @@ public final class Admission {
         return hasSecret(claim) ? Step.CHALLENGE : Step.REJECT;
     }
 
-    /** Why a member has rejected credentials or their proof. For its own records: Aeron Cluster tells the client nothing. */
+    /**
+     * Returns why a member rejected a client's credentials or proof. This is only for the member's records, because
+     * Aeron Cluster sends no reason.
+     */
     public Refusal whyRejected(final ClientClaim claim) {
         if (!isRole(claim.role())) {
             return NO_ROLE;
@@ -105,14 +120,15 @@ public final class Admission {
         return hasSecret(claim) ? wrongProof(claim) : CREDENTIALS_NEEDED.withoutWords();
     }
 
-    /** The answer to a member's challenge: whether it is right. */
+    /** Returns whether the response to a member's challenge is valid. */
     public boolean onCredentialsProof(final ClientClaim claim, final byte[] nonce, final ProofFrame answer) {
         return proof(claim, false, nonce, answer) == null;
     }
 
     /**
-     * A connect request in the replicated log, of a session that has proved who it is. <b>Frozen:</b> every member must decide alike, those
-     * of released versions too. So this looks at no setting, and a new check goes into {@link #onCredentials}.
+     * Checks an authenticated session's connect request from the replicated log, and returns the refusal or null. <b>Do
+     * not change:</b> all members must decide identically, including older releases. It therefore reads no settings,
+     * and new checks belong in {@link #onCredentials}.
      */
     public @Nullable Refusal onLoggedRequest(final ClientClaim claim, final Speaker proved) {
         final Refusal refusal = versionClusterAndRole(claim);
@@ -126,7 +142,10 @@ public final class Admission {
         return refusal;
     }
 
-    /** A connect request in a datagram. Refusals have no words: they would be longer than the request, and the client knows each reason. */
+    /**
+     * Checks a connect request in a datagram, and returns the refusal or null. Refusals have no text, which would make
+     * them longer than the request; the client knows each reason code.
+     */
     public @Nullable Refusal onDatagramRequest(final ClientClaim claim, final boolean isLeading) {
         final Refusal refusal = version(claim);
         if (refusal != null) {
@@ -135,7 +154,10 @@ public final class Admission {
         return isLeading ? null : NOT_LEADING;
     }
 
-    /** The answer to a challenge in a datagram. Refusals have words only once the proof is right. */
+    /**
+     * Checks a challenge response in a datagram, and returns the refusal or null. Refusals have text only if the proof
+     * is valid.
+     */
     public @Nullable Refusal onDatagramProof(
             final boolean isLocal,
             final byte[] nonce,
@@ -164,9 +186,10 @@ public final class Admission {
     }
 
     /**
-     * A connect request over TLS. Room is looked at behind the door, where the session is opened.
+     * Checks a connect request over TLS, and returns the refusal or null. The session limit is checked later, when the
+     * host opens the session.
      *
-     * @param isKnown whether it comes from this machine, or with a certificate for its role.
+     * @param isKnown whether the client is local or has a certificate for its role.
      */
     public @Nullable Refusal onTlsRequest(final ClientClaim claim, final boolean isKnown) {
         final Refusal refusal = versionClusterAndRole(claim);
@@ -179,13 +202,16 @@ public final class Admission {
         return settings.secrets().isEmpty() && !isKnown ? CREDENTIALS_NEEDED : null;
     }
 
-    /** The answer to a challenge over TLS. */
+    /** Checks a challenge response over TLS, and returns the refusal or null. */
     public @Nullable Refusal onTlsProof(
             final ClientClaim claim, final boolean isLocal, final byte[] nonce, final ProofFrame answer) {
         return proof(claim, isLocal, nonce, answer);
     }
 
-    /** Frozen with its three checks, for the sake of {@link #onLoggedRequest}. */
+    /**
+     * Checks the protocol version, cluster and role. These checks must not change, because {@link #onLoggedRequest}
+     * uses them.
+     */
     private @Nullable Refusal versionClusterAndRole(final ClientClaim claim) {
         Refusal refusal = version(claim);
         if (refusal == null) {
@@ -248,7 +274,9 @@ public final class Admission {
                 : tooMany(maxSessions + " sessions; close some or raise the limit");
     }
 
-    /** Without secrets, whoever is on this machine may have every role. */
+    /**
+     * Returns whether a client may take any role without a proof, as local clients may if no secrets are configured.
+     */
     private boolean needsNoProof(final boolean isLocal) {
         return isLocal && settings.secrets().isEmpty();
     }

@@ -22,17 +22,19 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
- * What a role may send: the one table of it.
+ * Defines which messages each role may send.
  *
- * <table>
- * <caption>Roles and what they may send</caption>
+ * <table> <caption>Permissions by role</caption>
  * <tr><th>role</th><th>commands</th><th>queries</th></tr>
- * <tr><td>EXTENT_MANAGER</td><td>ConnectEm, EmHeartbeat, everything about space, ReportSpread, CheckStop without the lock</td><td>all</td></tr>
+ * <tr><td>EXTENT_MANAGER</td><td>ConnectEm, EmHeartbeat, all space commands, ReportSpread, CheckStop without the
+ * lock</td><td>all</td></tr>
  * <tr><td>CHUNK</td><td>RegisterNode, RegisterChunk, KeepAlive, DiskGone, FindPeers</td><td>none</td></tr>
- * <tr><td>SERVICE_MANAGER</td><td>RegisterNode, Maintenance, SetLicence, CheckStop without the lock; SetMemberList, in a cluster</td><td>all</td></tr>
- * <tr><td>OPERATOR</td><td>everything but the extent managers' and chunks' own; these too, where the server allows the
- * operator to act for others; MemberControl and SetMemberList, in a cluster</td><td>all</td></tr>
- * <tr><td>MEMBER</td><td>MemberStateHash, RaiseMembers, ChunkFrames, MemberCredentialStatus, in a cluster</td><td>none</td></tr>
+ * <tr><td>SERVICE_MANAGER</td><td>RegisterNode, Maintenance, SetLicence, CheckStop without the lock; SetMemberList, in
+ * a cluster</td><td>all</td></tr>
+ * <tr><td>OPERATOR</td><td>all except those specific to extent managers and chunks, and those too if the operator may
+ * act for others; MemberControl and SetMemberList, in a cluster</td><td>all</td></tr>
+ * <tr><td>MEMBER</td><td>MemberStateHash, RaiseMembers, ChunkFrames, MemberCredentialStatus, in a
+ * cluster</td><td>none</td></tr>
  * </table>
  */
 public final class Authorisation {
@@ -55,16 +57,16 @@ public final class Authorisation {
         SetMemberListDecoder.TEMPLATE_ID
     };
 
-    /** Whatever is not the business of somebody else. */
+    /** All commands that are not specific to extent managers or chunks. */
     private static final int[] OF_OPERATORS = of(templateId -> Templates.isCommand(templateId)
             && !Templates.isOfExtentManagers(templateId)
             && templateId != KeepAliveDecoder.TEMPLATE_ID
             && templateId != DiskGoneDecoder.TEMPLATE_ID);
 
-    /** In a cluster only: a server that stands alone knows of no members. */
+    /** Operator commands that exist only in a cluster. */
     private static final int[] OF_OPERATORS_OF_MEMBERS = {MemberControlDecoder.TEMPLATE_ID};
 
-    /** Of these a server that stands alone knows, and says that it has no members. */
+    /** Commands that a standalone server recognises, but refuses because it has no members. */
     private static final int[] ABOUT_MEMBERS = {SetMemberListDecoder.TEMPLATE_ID};
 
     private static final int[] OF_MEMBERS = {
@@ -74,10 +76,10 @@ public final class Authorisation {
         MemberCredentialStatusDecoder.TEMPLATE_ID
     };
 
-    /** Not for chunks: their machines are many, and need to know of nothing but their own space. */
+    /** Chunks may not query: they run on many machines, and need to know only their own space. */
     private static final int[] QUERIES = of(Templates::isQuery);
 
-    /** Whoever may query may ask whether nodes may stop. The engine gives the stop lock to operators alone. */
+    /** Every role that may query may also run a stop check. The engine grants the stop lock only to operators. */
     private static final int[] STOP_CHECKS = {CheckStopDecoder.TEMPLATE_ID};
 
     private final Map<Role, boolean[]> allowed = new EnumMap<>(Role.class);
@@ -86,9 +88,9 @@ public final class Authorisation {
     private boolean hasMembers;
 
     /**
-     * The table of a server that stands alone.
+     * Creates the permissions of a standalone server.
      *
-     * @param operatorMayActForOthers whether the operator may send what extent managers and chunks send.
+     * @param operatorMayActForOthers whether an operator may send the commands of extent managers and chunks.
      */
     public Authorisation(final boolean operatorMayActForOthers) {
         this.operatorMayActForOthers = operatorMayActForOthers;
@@ -102,10 +104,9 @@ public final class Authorisation {
     }
 
     /**
-     * The table of a member of a cluster.
+     * Creates the permissions of a cluster member, which must be the same on all members.
      *
-     * @param operatorMayActForOthers whether the operator may send what extent managers and chunks send.
-     * @return the table, the same for all members.
+     * @param operatorMayActForOthers whether an operator may send the commands of extent managers and chunks.
      */
     public static Authorisation ofMember(final boolean operatorMayActForOthers) {
         final Authorisation authorisation = new Authorisation(operatorMayActForOthers);
@@ -116,21 +117,20 @@ public final class Authorisation {
     }
 
     /**
-     * Whether any role may send it at all.
-     *
-     * @return false for what no client sends: replies, events, entries of the host, and what does not exist.
+     * Returns whether any role may send a message type. It is false for replies, events, the host's own entries and
+     * unknown types.
      */
     public boolean isKnown(final int templateId) {
         return templateId >= 0 && templateId < TEMPLATES && known[templateId];
     }
 
-    /** Whether a role may send it. */
+    /** Returns whether a role may send a message type. */
     public boolean maySend(final Role role, final int templateId) {
         final boolean[] templates = allowed.get(role);
         return templates != null && templateId >= 0 && templateId < TEMPLATES && templates[templateId];
     }
 
-    /** Whether it is about the members of a cluster, and there are none: true for a server that stands alone. */
+    /** Returns whether a command needs a cluster, while this is a standalone server. */
     public boolean lacksMembers(final int templateId) {
         if (!hasMembers) {
             for (final int about : ABOUT_MEMBERS) {
@@ -143,10 +143,10 @@ public final class Authorisation {
     }
 
     /**
-     * Whether a session may speak in the name of another role.
+     * Returns whether a session may send commands in a role: its own, or, for an operator that may act for others, that
+     * of an extent manager or chunk.
      *
-     * @param named role in the header of a command.
-     * @return true for its own role, and for the operator where it may act for others.
+     * @param named the role in the command's header.
      */
     public boolean maySpeakAs(final Role session, final Role named) {
         return session == named

@@ -4,13 +4,13 @@ import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.Role;
 
 /**
- * What a client says of itself when it asks for a session. Nothing of it is proved.
+ * The identity that a client claims in its connect request, before authentication.
  *
- * @param protocolVersion major &lt;&lt; 16 | minor &lt;&lt; 8 | patch.
- * @param clusterHigh     high half of the UUID of the cluster that it wants; 0 with the low half: whichever this is.
- * @param role            NULL_VAL or SBE_UNKNOWN where there is no such role.
- * @param sender          id of the extent manager or chunk, 0 for the others.
- * @param correlationId   to be returned with the answer.
+ * @param protocolVersion encoded as {@code major << 16 | minor << 8 | patch}.
+ * @param clusterHigh the high half of the expected cluster UUID; an all-zero UUID accepts any cluster.
+ * @param role the role, or NULL_VAL or SBE_UNKNOWN if it is invalid.
+ * @param sender the ID of the extent manager or chunk, a member's ID plus one, or otherwise 0.
+ * @param correlationId the ID to return in the reply.
  */
 public record ClientClaim(
         int protocolVersion, long clusterHigh, long clusterLow, Role role, int sender, long correlationId) {

@@ -1,21 +1,21 @@
 package io.stowage.server.session;
 
 /**
- * What a client asked for in its connect request.
+ * A client's connect request, and where it came from.
  *
- * @param aeronSessionId   of the image that it came on.
- * @param channel          to be answered on.
- * @param responseStreamId to be answered on.
- * @param source           address that it came from; empty for shared memory.
+ * @param aeronSessionId the Aeron session of the image that carried it.
+ * @param channel the requested response channel.
+ * @param responseStreamId the requested response stream.
+ * @param source the source address, or an empty string for IPC.
  */
 record ConnectAttempt(
         int aeronSessionId, ClientClaim claim, ResponseChannel channel, int responseStreamId, String source) {
-    /** Whether it comes from this machine and is answered there. */
+    /** Returns whether both the source and the response channel are on this machine. */
     boolean isLocal() {
         return channel.loopback() && (source.isEmpty() || ResponseChannel.isLoopback(source));
     }
 
-    /** Whether an address that has asked for nothing would be answered. */
+    /** Returns whether replies would go to a remote address other than the request's source. */
     boolean isAnsweredElsewhere() {
         return !channel.loopback() && !channel.isAt(source);
     }

@@ -5,18 +5,20 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.wire.FirstBlock;
 import org.agrona.DirectBuffer;
 
-/** Reads the frame of a {@code ConnectRequest}, believing none of its lengths. Valid while the buffer that it was given is. */
+/**
+ * A flyweight that decodes a {@code ConnectRequest}, checking all its lengths. It is valid only while the wrapped
+ * buffer is.
+ */
 public final class ConnectFrame {
-    /** Up to the last field that every version has: clients may be older than this server. */
+    /** The length of the fields that all versions have, because clients may be older than this server. */
     private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(ConnectRequestDecoder.class);
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ConnectRequestDecoder connect = new ConnectRequestDecoder();
 
-    /** Of no frame yet. */
     public ConnectFrame() {}
 
-    /** Looks at a frame: false where it is none, or malformed. */
+    /** Wraps a frame. Returns false if it is not a well-formed connect request. */
     public boolean wrap(final DirectBuffer buffer, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
             return false;
@@ -38,25 +40,24 @@ public final class ConnectFrame {
         return true;
     }
 
-    /** What the client says of itself. */
+    /** Returns the identity that the client claims. */
     public ClientClaim claim() {
         return ClientClaim.of((int) connect.protocolVersion(), connect.header());
     }
 
-    /** The same in each repeat of a request. */
+    /** Returns the correlation ID, which is the same in each retransmission of a request. */
     public long correlationId() {
         return connect.header().correlationId();
     }
 
-    /** Stream on which the client wants to be answered. */
+    /** Returns the stream ID on which the client expects replies. */
     public int responseStreamId() {
         return connect.responseStreamId();
     }
 
     /**
-     * Channel on which the client wants to be answered. To be asked for once a frame.
-     *
-     * @return as sent; empty where the host knows it otherwise.
+     * Returns the channel on which the client expects replies, which is empty if the transport implies it. Call at most
+     * once per frame.
      */
     public String responseChannel() {
         return connect.responseChannel();

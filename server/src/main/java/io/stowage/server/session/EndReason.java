@@ -3,7 +3,7 @@ package io.stowage.server.session;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 
-/** Why a session ended, and what the client is told where it can still be told. */
+/** Why a session ended, with the result and message that the client is sent if it is still reachable. */
 public enum EndReason {
     /** The handshake was refused; the refusal itself says why. */
     REFUSED(ResultCode.NOT_AUTHORISED, Reason.NONE, "the session was refused"),
@@ -11,7 +11,7 @@ public enum EndReason {
     /** The client did not finish the handshake in time. */
     HANDSHAKE_TIMEOUT(ResultCode.CONFLICT, Reason.NONE, "the handshake took too long; connect again"),
 
-    /** The client asked for it. */
+    /** The client closed the session. */
     CLOSED_BY_CLIENT(ResultCode.OK, Reason.NONE, "closed as asked"),
 
     /** The client sent a new connect request on the same image. */
@@ -31,10 +31,10 @@ public enum EndReason {
     /** The client's subscription for replies is gone. */
     RESPONSE_LOST(ResultCode.CONFLICT, Reason.NONE, "the response channel is gone"),
 
-    /** The client took its replies too slowly. */
+    /** The client read its replies too slowly. */
     TOO_SLOW(ResultCode.BUSY, Reason.LIMIT_REACHED, "replies were not consumed fast enough; poll more often"),
 
-    /** The server stops. */
+    /** The server is stopping. */
     SERVER_CLOSED(ResultCode.BUSY, Reason.NONE, "the server is stopping; connect again later");
 
     private final ResultCode result;
@@ -47,17 +47,17 @@ public enum EndReason {
         this.detail = detail;
     }
 
-    /** The code that the client is sent. */
+    /** Returns the result code sent to the client. */
     public ResultCode result() {
         return result;
     }
 
-    /** The reason that the client is sent. */
+    /** Returns the reason code sent to the client. */
     public Reason reason() {
         return reason;
     }
 
-    /** For people. */
+    /** Returns the human-readable explanation. */
     public String detail() {
         return detail;
     }

@@ -27,10 +27,11 @@ public final class FileWatch implements AutoCloseable {
     private volatile @Nullable String failure;
 
     /**
-     * Not started yet.
+     * Creates the watch without starting it.
      *
-     * @param isRead whether they are loaded as they are now; else as soon as one exists.
-     * @param reader loads them on the thread of the watch, or throws an exception whose message says why it cannot.
+     * @param isRead whether the files' current content is already loaded; if not, they are loaded as soon as one
+     *     exists.
+     * @param reader loads the files on the watch's thread, or throws an exception whose message says why it cannot.
      */
     public FileWatch(final String threadName, final List<Path> files, final boolean isRead, final Runnable reader) {
         this.files = files;
@@ -40,13 +41,16 @@ public final class FileWatch implements AutoCloseable {
         this.seen = loaded;
     }
 
-    /** Starts the thread. Once. */
+    /** Starts the thread. Call only once. */
     public FileWatch start() {
         task.start();
         return this;
     }
 
-    /** Whether the files have changed and cannot be loaded, so that their previous contents are in use. Any thread. */
+    /**
+     * Returns whether the files have changed and cannot be loaded, so that their previous contents are in use.
+     * Thread-safe.
+     */
     public boolean hasFailed() {
         return failure != null;
     }
@@ -55,7 +59,10 @@ public final class FileWatch implements AutoCloseable {
         return files.stream().map(FileWatch::version).toList();
     }
 
-    /** Mode and owner count too: a file that has become unreadable would stop the next start. */
+    /**
+     * Returns the attributes that identify a file's version. They include mode and owner, because a file that has
+     * become unreadable would prevent the next start.
+     */
     private static Map<String, Object> version(final Path file) {
         final boolean isUnix =
                 file.getFileSystem().supportedFileAttributeViews().contains("unix");
@@ -67,7 +74,10 @@ public final class FileWatch implements AutoCloseable {
         }
     }
 
-    /** What has changed since the last look may be half written: it is read once it stays as it is. */
+    /**
+     * Reloads changed files once they are the same in two consecutive checks, so that partly written files are not
+     * read.
+     */
     private void look() {
         final List<Map<String, Object>> now = versions();
         final boolean isSettled = now.equals(seen);

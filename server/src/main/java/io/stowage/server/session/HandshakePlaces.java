@@ -3,20 +3,26 @@ package io.stowage.server.session;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which handshakes may be under way at a standalone server. This machine has places that strangers cannot take, one address gets only some, and one that hangs gives way. Belongs to the server's
- * thread.
+ * Limits the concurrent handshakes of a standalone server. Local and remote clients have separate limits, each remote
+ * address has a lower one, and a stalled handshake is evicted for a new one. Confined to the server thread.
  */
 final class HandshakePlaces {
-    /** Handshakes under way at the same time, from this machine and again from all others; more are dropped, and their clients try again. */
+    /**
+     * The limit on concurrent handshakes, for local and remote clients separately. Further requests are dropped, and
+     * their clients retry.
+     */
     static final int MAX_HANDSHAKES = 1_024;
 
-    /** Of these, how many another machine may have. */
+    /** The limit on concurrent handshakes from one remote address. */
     static final int HANDSHAKES_OF_ONE = 128;
 
-    /** Of these, how many may name an address for the answers that is not their own, and has asked for nothing yet. */
+    /**
+     * The limit on concurrent handshakes whose response address differs from their source, and so could be an
+     * uninvolved third party.
+     */
     static final int ANSWERED_ELSEWHERE = 16;
 
-    /** An honest handshake takes some round trips. */
+    /** The age from which a handshake may be evicted. A normal one takes only a few round trips. */
     private static final long HANGING_NS = 500_000_000;
 
     private final SessionTable table;
@@ -27,7 +33,7 @@ final class HandshakePlaces {
         this.supervisor = supervisor;
     }
 
-    /** Whether a handshake may begin, if need be in place of one that hangs. */
+    /** Returns whether a handshake may begin, evicting a stalled one if necessary. */
     boolean mayBegin(final ConnectAttempt attempt, final long nowNs) {
         int ofAll = 0;
         int ofOne = 0;

@@ -6,24 +6,23 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One subscription that clients publish to, and which session speaks on which of its images. Aeron's session ids are unique
- * within a subscription only, so that each has a map of its own.
+ * Maps the images of one ingress subscription to client sessions. Each subscription needs its own map, because Aeron's
+ * session IDs are unique only within it.
  */
 public final class Origin {
     private final String name;
     private final Int2ObjectHashMap<Session> sessionByImage = new Int2ObjectHashMap<>();
 
-    /** An origin without sessions. */
     public Origin(final String name) {
         this.name = name;
     }
 
-    /** The session on an image: the session, or null if none was asked for yet or it is over. */
+    /** Returns the session on an image, or null if it has none. */
     public @Nullable Session sessionOf(final int aeronSessionId) {
         return sessionByImage.get(aeronSessionId);
     }
 
-    /** The address that an image comes from: address without port; empty for IPC. */
+    /** Returns an image's source address without the port, or an empty string for IPC. */
     static String hostOf(final Image image) {
         final String identity = image.sourceIdentity();
         return identity.startsWith("aeron:ipc") ? "" : HostPort.beforePort(identity);

@@ -12,11 +12,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The proof of a secret on the wire, the same at every door: writes the {@code Challenge}, and reads the {@code ChallengeResponse}, believing
- * none of its lengths. Valid while the buffer that it was given is.
+ * Encodes a {@code Challenge} and decodes a {@code ChallengeResponse}, for all listeners. As a decoder it checks all
+ * lengths, and is valid only while the wrapped buffer is.
  */
 public final class ProofFrame {
-    /** Up to the last field that every version has: clients may be older than this server. */
+    /** The length of the fields that all versions have, because clients may be older than this server. */
     private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(ChallengeResponseDecoder.class);
 
     private static final byte[] NO_SECRET = {};
@@ -25,7 +25,7 @@ public final class ProofFrame {
     private final ChallengeResponseDecoder response = new ChallengeResponseDecoder();
     private byte[] secret = NO_SECRET;
 
-    /** The frame that asks a client for its proof. */
+    /** Encodes a challenge into a new buffer. */
     public static UnsafeBuffer challenge(final long correlationId, final long sessionId, final byte[] nonce) {
         final UnsafeBuffer frame =
                 new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + ChallengeEncoder.BLOCK_LENGTH]);
@@ -37,7 +37,7 @@ public final class ProofFrame {
         return frame;
     }
 
-    /** Looks at a frame: false where it is no answer to a challenge, or malformed. */
+    /** Wraps a frame. Returns false if it is not a well-formed challenge response. */
     public boolean wrap(final DirectBuffer buffer, final int offset, final int length) {
         secret = NO_SECRET;
         if (Engine.templateId(buffer, offset, length) != ChallengeResponseDecoder.TEMPLATE_ID) {
@@ -51,27 +51,32 @@ public final class ProofFrame {
         return true;
     }
 
-    /** Bytes of the frame; another one may follow. */
+    /** Returns the length of this frame in bytes. Another may follow it in the buffer. */
     public int length() {
         return MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
     }
 
-    /** As the challenge named it. */
+    /** Returns the session ID echoed from the challenge. */
     public long sessionId() {
         return response.sessionId();
     }
 
-    /** For a door that keeps nothing of the request. The answer names no version: who was challenged had the right one. */
+    /**
+     * Returns the identity claimed in the response, for listeners that do not store the request. It assumes the current
+     * protocol version, which was checked before the challenge.
+     */
     public ClientClaim claim() {
         return ClientClaim.of(Protocol.VERSION, response.header());
     }
 
-    /** The secret that {@link Admission} found the proof to be made with; empty where it asked for none. */
+    /** Returns the secret with which {@link Admission} verified the proof, or an empty array if none was needed. */
     public byte[] secret() {
         return secret;
     }
 
-    /** Whether the proof is made with a secret that the client may use, which is {@link #secret()} then. */
+    /**
+     * Returns whether the proof was made with a secret that the client may use, and stores that for {@link #secret()}.
+     */
     boolean isMadeWith(final Secrets secrets, final ClientClaim claim, final byte[] nonce) {
         final byte[] proof = new byte[SessionProof.LENGTH];
         response.getProof(proof, 0, proof.length);

@@ -7,7 +7,7 @@ import io.stowage.codecs.ResultCode;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The reply of the host itself, to what never reaches the engine. One frame, used again and again. */
+/** A reusable encoder for the host's own replies to requests that never reach the engine. */
 public final class RefusalFrame {
     /** Length of the frame, bytes. */
     public static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + CommandReplyEncoder.BLOCK_LENGTH;
@@ -16,14 +16,13 @@ public final class RefusalFrame {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final CommandReplyEncoder reply = new CommandReplyEncoder();
 
-    /** An empty frame. */
     public RefusalFrame() {}
 
     /**
-     * Fills the frame.
+     * Encodes a reply.
      *
-     * @param position of the log, bytes.
-     * @return buffer with the frame at 0, {@link #LENGTH} bytes, valid until the next call.
+     * @param position the current log position.
+     * @return a buffer with the {@link #LENGTH} bytes of the frame at offset 0, valid until the next call.
      */
     public DirectBuffer encode(
             final long correlationId,

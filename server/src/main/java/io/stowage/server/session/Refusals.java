@@ -11,35 +11,41 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handshakes that a host has refused, at all its doors: how many, and who is locked out for want of the right secret. Doors note their
- * verdicts here and log nothing. Strangers decide what is noted, so memory is bounded, and nothing is kept of them but a role, a number and
- * the address of the packet. Any thread.
+ * Records the handshakes that a host's listeners have refused, and which clients are locked out by a wrong or missing
+ * secret. Listeners report here instead of logging. Unauthenticated clients control the input, so memory is bounded,
+ * and a lockout holds only a role, an ID and a source address. Thread-safe.
  */
 public final class Refusals {
-    /** So many fit into one reply beside the engine's troubles. Who was refused longest ago gives way. */
+    /**
+     * The limit on lockouts, so that they fit into one reply with the engine's faults. The least recently refused is
+     * evicted.
+     */
     public static final int MAX_LOCKOUTS = 48;
 
-    /** Long, because a daemon that is refused stops asking. */
+    /** How long a lockout is kept. It is long because a refused daemon stops retrying. */
     private static final long KEPT_NS = TimeUnit.HOURS.toNanos(1);
 
     /**
-     * Who is locked out.
+     * A client that is refused because of its secret.
      *
-     * @param sender  id of the extent manager or chunk that was refused last; 0: it has none.
-     * @param address empty for shared memory, and where Aeron Cluster does not tell it.
-     * @param reason  CREDENTIALS_WRONG, or CREDENTIALS_NEEDED where the host has no secret for the role.
-     * @param count   of its refusals.
+     * @param sender the ID of the extent manager or chunk refused last, or 0 if it has none.
+     * @param address the source address; empty for IPC, and for Aeron Cluster, which does not expose it.
+     * @param reason CREDENTIALS_WRONG, or CREDENTIALS_NEEDED if the host has no secret for the role.
+     * @param count the number of refusals.
      */
     public record Lockout(Role role, int sender, String address, Reason reason, long count, long lastNs) {}
 
-    /** A machine has one secret for a role, so all its clients of that role share a row, and no address can take all rows. */
+    /**
+     * Identifies a lockout. A machine has one secret per role, so its clients of that role share an entry, and one
+     * address cannot fill the table.
+     */
     private record Key(Role role, String address, int sender) {
         static Key of(final ClientClaim claim, final String address) {
             return new Key(claim.role(), address, address.isEmpty() ? claim.sender() : 0);
         }
     }
 
-    /** The newest refusal of a kind, and how many there were since the log was told. */
+    /** The latest refusal with one reason, and the number of such refusals not yet logged. */
     private record News(ClientClaim claim, String address, Refusal refusal, long count) {
         String line() {
             return "refused " + (claim.role() == Role.NULL_VAL ? "a client" : claim.role())
@@ -62,10 +68,10 @@ public final class Refusals {
     }
 
     /**
-     * Notes how a handshake has ended.
+     * Records the outcome of a handshake.
      *
-     * @param address that it came from, without port; empty: none is known.
-     * @param refusal null: the client got in, and is locked out no longer.
+     * @param address the source address without the port, or an empty string if unknown.
+     * @param refusal null if the client was accepted, which clears its lockout.
      */
     public synchronized void note(final ClientClaim claim, final String address, final @Nullable Refusal refusal) {
         final Key key = Key.of(claim, address);
@@ -77,7 +83,7 @@ public final class Refusals {
             return;
         }
         if (refusal.result() == ResultCode.NOT_LEADER) {
-            // It is only sent on to another member.
+            // A redirect to the leader is not a refusal.
             return;
         }
         count = count + 1;
@@ -94,24 +100,24 @@ public final class Refusals {
         }
     }
 
-    /** Handshakes that were refused since the start. */
+    /** Returns the number of handshakes refused since the start. */
     public long count() {
         return count;
     }
 
-    /** Of these, for a secret. */
+    /** Returns the number of handshakes refused for a wrong or missing secret. */
     public long secretCount() {
         return secretCount;
     }
 
-    /** Who was refused for a secret in the last hour, and has not got in since. */
+    /** Returns the clients that were refused for their secret in the last hour, and have not connected since. */
     public synchronized List<Lockout> lockouts() {
         final long nowNs = clock.nanoTime();
         lockouts.values().removeIf(lockout -> nowNs - lockout.lastNs() > KEPT_NS);
         return List.copyOf(lockouts.values());
     }
 
-    /** For the log: a line for each reason that was given since the last call. */
+    /** Returns one log line for each refusal reason that has occurred since the last call. */
     public List<String> takeNews() {
         final List<News> taken;
         synchronized (this) {

@@ -9,8 +9,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way back to one client: its publication, which is opened without waiting, and the frames that it has not taken yet. What precedes each frame on the wire, if
- * anything does, is the host's. Belongs to the thread that answers.
+ * Sends replies to one client through an asynchronously opened publication, and queues frames under back pressure. The
+ * host may supply a header that precedes each frame. Confined to the thread that sends replies.
  */
 public final class ReplyChannel {
     private static final DirectBuffer NO_PREFIX = new UnsafeBuffer(new byte[0]);
@@ -22,36 +22,39 @@ public final class ReplyChannel {
     private boolean queueUsed;
 
     /**
-     * A channel that is not connected yet: frames wait.
+     * Creates an unconnected channel, which queues frames until it connects.
      *
-     * @param memory for the frames that wait, with the bound for them.
+     * @param memory provides the queue's buffers and size limit.
      */
     public ReplyChannel(final ReplyMemory memory) {
         this(memory, NO_PREFIX);
     }
 
     /**
-     * A channel that is not connected yet, whose frames are preceded by something.
+     * Creates an unconnected channel that sends a header before each frame.
      *
-     * @param memory for the frames that wait, with the bound for them.
-     * @param prefix sent before each frame, as it stands at that moment.
+     * @param memory provides the queue's buffers and size limit.
+     * @param prefix the header, which is read when a frame is sent rather than when it is queued.
      */
     public ReplyChannel(final ReplyMemory memory, final DirectBuffer prefix) {
         this.queue = new ReplyQueue(memory);
         this.prefix = prefix;
     }
 
-    /** Asks the media driver for the publication; {@link #pollOpening} takes it. */
+    /** Requests the publication from the media driver. Call {@link #pollOpening} to complete this. */
     public void open(final Aeron aeron, final String channel, final int streamId) {
         registrationId = aeron.asyncAddExclusivePublication(channel, streamId);
     }
 
-    /** Whether the publication was asked for, and the driver has not answered. */
+    /** Returns whether the publication has been requested but is not available yet. */
     public boolean isOpening() {
         return registrationId != Aeron.NULL_VALUE && publication == null;
     }
 
-    /** Takes the publication if the driver has it ready; false where the driver has refused it. Only while {@link #isOpening}. */
+    /**
+     * Obtains the publication if it is ready. Returns false if the driver has refused it. Call only while
+     * {@link #isOpening}.
+     */
     public boolean pollOpening(final Aeron aeron) {
         try {
             publication = aeron.getExclusivePublication(registrationId);
@@ -62,27 +65,27 @@ public final class ReplyChannel {
         }
     }
 
-    /** Whether the client listens. */
+    /** Returns whether the client has subscribed to the channel. */
     boolean isConnected() {
         return publication != null && publication.isConnected();
     }
 
-    /** Whether frames wait: whether {@link #sendQueued} has something to do. */
+    /** Returns whether frames are queued for {@link #sendQueued}. */
     public boolean hasQueued() {
         return !queue.isEmpty();
     }
 
-    /** What waits for the client: bytes of the frames, with their headers in the queue. */
+    /** Returns the size of the queued frames, including their headers in the queue. */
     public int waitingBytes() {
         return queue.used();
     }
 
-    /** The longest frame that the channel carries: bytes; 0 until there is a publication. */
+    /** Returns the maximum frame length in bytes, or 0 until the publication is available. */
     public int maxFrameLength() {
         return publication == null ? 0 : publication.maxMessageLength() - prefix.capacity();
     }
 
-    /** Sends now, or keeps for later. */
+    /** Sends a frame, or queues it if it cannot be sent now. */
     public SendOutcome send(final DirectBuffer buffer, final int offset, final int length) {
         if (!hasQueued()) {
             final SendOutcome outcome = offer(buffer, offset, length);
@@ -90,14 +93,17 @@ public final class ReplyChannel {
                 return outcome;
             }
         } else if (publication != null && length > maxFrameLength()) {
-            // It would never leave the queue, and nothing behind it either.
+            // It could never be sent, and would block the queue.
             return SendOutcome.TOO_LONG;
         }
         queueUsed = true;
         return queue.add(buffer, offset, length) ? SendOutcome.QUEUED : SendOutcome.QUEUE_FULL;
     }
 
-    /** Sends what waits, as far as the client takes it: SENT when nothing waits any more; else why the oldest frame still does. */
+    /**
+     * Sends as many queued frames as possible. Returns SENT if the queue is now empty, and otherwise the outcome for
+     * its oldest frame.
+     */
     public SendOutcome sendQueued() {
         while (!queue.isEmpty()) {
             final SendOutcome outcome = offer(queue.buffer(), queue.peekOffset(), queue.peekLength());
@@ -109,7 +115,7 @@ public final class ReplyChannel {
         return SendOutcome.SENT;
     }
 
-    /** Gives the memory of an empty queue back, once it was not needed for a whole tick: bursts reuse it. */
+    /** Releases the buffer of a queue that has been unused since the last tick. The delay lets bursts reuse it. */
     public void tick() {
         if (queue.isEmpty() && !queueUsed) {
             queue.release();
@@ -118,9 +124,9 @@ public final class ReplyChannel {
     }
 
     /**
-     * Drops what waits, and gives memory and publication back.
+     * Discards queued frames, and releases the buffer and the publication.
      *
-     * @param isRevoked whether what was sent and is not read yet goes too.
+     * @param isRevoked whether to also discard frames that were sent but not yet read.
      */
     public void close(final Aeron aeron, final boolean isRevoked) {
         queue.clear();

@@ -5,11 +5,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Memory for the replies that clients have not taken yet, lent to their queues and taken back: a client that lags for a moment,
- * again and again, makes no garbage. Blocks double in size, from 16 KiB up to the bound of one queue; one of each is there from the
- * start, and of each size a MiB is kept for the next who needs it, at least one block.
+ * A pool of buffers for reply queues, so that clients that repeatedly lag create no garbage. Buffer sizes double from
+ * 16 KiB up to the limit of one queue. One buffer of each size is preallocated, and the pool keeps up to 1 MiB per
+ * size, but at least one buffer.
  *
- * <p>Belongs to the thread that answers.
+ * <p>Confined to the thread that sends replies.
  */
 public final class ReplyMemory {
     private static final int SMALLEST = 16 * 1024;
@@ -20,10 +20,10 @@ public final class ReplyMemory {
     private final int[] keptCounts;
 
     /**
-     * Memory of which nothing is lent yet.
+     * Creates the pool.
      *
-     * @param maxCapacity bound of one queue, bytes; a multiple of 8.
-     * @throws IllegalArgumentException if it is none.
+     * @param maxCapacity the size limit of one queue, in bytes.
+     * @throws IllegalArgumentException if that is not a multiple of 8.
      */
     public ReplyMemory(final int maxCapacity) {
         if (!BitUtil.isAligned(maxCapacity, ReplyQueue.HEADER_LENGTH)) {
@@ -41,7 +41,7 @@ public final class ReplyMemory {
         }
     }
 
-    /** The smallest size whose blocks hold so many bytes; the last one for more. */
+    /** Returns the smallest size class that holds the given number of bytes, or the largest class if none does. */
     private int sizeOf(final int capacity) {
         int size = 0;
         while (bytes(size) < Math.min(capacity, maxCapacity)) {
@@ -54,12 +54,12 @@ public final class ReplyMemory {
         return (int) Math.min(maxCapacity, (long) SMALLEST << size);
     }
 
-    /** Bound of one queue, bytes. */
+    /** Returns the size limit of one queue, in bytes. */
     int maxCapacity() {
         return maxCapacity;
     }
 
-    /** Lends the smallest block that is larger than so many bytes; there must be one. */
+    /** Returns a buffer of the next size above the given capacity, which must be below the limit. */
     UnsafeBuffer takeLarger(final int capacity) {
         final int size = sizeOf(capacity + 1);
         final int count = keptCounts[size];
@@ -72,7 +72,7 @@ public final class ReplyMemory {
         return block;
     }
 
-    /** Takes a block back. */
+    /** Returns a buffer to the pool. */
     void give(final UnsafeBuffer block) {
         final int size = sizeOf(block.capacity());
         if (keptCounts[size] < kept[size].length) {

@@ -5,7 +5,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Frames that a client has not taken yet: a ring in a block of memory that is exchanged for a larger one up to a bound.
+ * A bounded queue of frames for a slow client, stored in a ring buffer that grows on demand. Each record has this
+ * format:
  *
  * <pre>
  *   0                   1                   2                   3
@@ -19,7 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  +---------------------------------------------------------------+
  * </pre>
  *
- * <p>A frame is never split, so that it can be offered from where it lies. The queue of a fast client never takes memory.
+ * <p>A frame is never split, so it can be offered in place. The queue of a client that keeps up has no buffer.
  */
 final class ReplyQueue {
     static final int HEADER_LENGTH = 8;
@@ -31,12 +32,12 @@ final class ReplyQueue {
     private int capacity;
     /** Offset of the oldest frame. */
     private int head;
-    /** Offset behind the newest frame. */
+    /** The offset after the newest frame. */
     private int tail;
-    /** Bytes taken, with headers and what is skipped at the end. */
+    /** The bytes in use, including headers and the padding at the end of the ring. */
     private int used;
 
-    /** A queue that takes no memory before a frame waits. */
+    /** Creates a queue that takes a buffer from the pool only when a frame is added. */
     ReplyQueue(final ReplyMemory memory) {
         this.memory = memory;
     }
@@ -53,7 +54,7 @@ final class ReplyQueue {
         return capacity;
     }
 
-    /** Appends a frame; false, and nothing changed, where the bound does not allow it. */
+    /** Appends a frame, or returns false if that would exceed the size limit. */
     boolean add(final DirectBuffer source, final int offset, final int length) {
         final int needed = HEADER_LENGTH + BitUtil.align(length, HEADER_LENGTH);
         while (!fits(needed)) {
@@ -76,18 +77,18 @@ final class ReplyQueue {
         return true;
     }
 
-    /** The buffer that the oldest frame lies in, valid until the next change. */
+    /** Returns the buffer that holds the oldest frame. It is valid until the queue changes. */
     DirectBuffer buffer() {
         return buffer;
     }
 
-    /** Offset of the oldest frame; the queue must not be empty. */
+    /** Returns the offset of the oldest frame. The queue must not be empty. */
     int peekOffset() {
         skipWrap();
         return head + HEADER_LENGTH;
     }
 
-    /** Length of the oldest frame, bytes; the queue must not be empty. */
+    /** Returns the length of the oldest frame, in bytes. The queue must not be empty. */
     int peekLength() {
         skipWrap();
         return buffer.getInt(head);
@@ -127,7 +128,7 @@ final class ReplyQueue {
         hold(buffer, 0);
     }
 
-    /** Gives the memory of an empty queue back. */
+    /** Returns the buffer to the pool. The queue must be empty. */
     void release() {
         if (capacity > 0) {
             memory.give(buffer);

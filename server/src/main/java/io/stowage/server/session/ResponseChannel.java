@@ -6,16 +6,16 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A channel that a client asks to be answered on, reduced to what the server is willing to open: {@code aeron:ipc}, or
- * {@code aeron:udp?endpoint=address:port} with a literal address. No other parameter is taken over, because a stranger
- * could otherwise choose buffer lengths or make the server ask DNS.
+ * A client's response channel, restricted to {@code aeron:ipc}, or {@code aeron:udp?endpoint=address:port} with a
+ * literal address. All other parameters are dropped, so that an unauthenticated client cannot choose buffer sizes or
+ * trigger DNS lookups.
  *
- * @param uri      to be opened, without its term length.
- * @param host     of the endpoint; empty for IPC.
- * @param loopback whether nothing leaves this machine.
+ * @param uri the channel to open, without a term length.
+ * @param host the endpoint's address, or an empty string for IPC.
+ * @param loopback whether the channel stays on this machine.
  */
 public record ResponseChannel(String uri, String host, boolean loopback) {
-    /** Longest channel that is looked at, bytes. */
+    /** The maximum length of a requested channel URI, in bytes. */
     public static final int MAX_LENGTH = 256;
 
     private static final String IPC_MEDIA = "ipc";
@@ -23,7 +23,7 @@ public record ResponseChannel(String uri, String host, boolean loopback) {
     private static final String ENDPOINT = "endpoint";
     private static final String LOCALHOST = "localhost";
 
-    /** Reads a channel: the channel, or null where the server will not open it. */
+    /** Parses a channel URI, or returns null if it is invalid or not allowed. */
     public static @Nullable ResponseChannel parse(final String text) {
         final ChannelUri uri;
         try {
@@ -55,31 +55,26 @@ public record ResponseChannel(String uri, String host, boolean loopback) {
         return new ResponseChannel("aeron:udp?endpoint=" + target, host, address.isLoopbackAddress());
     }
 
-    /** The channel with the length of its terms. */
+    /** Returns the channel URI with the given term length. */
     public String withTermLength(final int termBufferLength) {
         return uri + (host.isEmpty() ? '?' : '|') + "term-length=" + termBufferLength;
     }
 
-    /**
-     * Whether a literal address is this machine's loopback.
-     *
-     * @param literal address; anything else is not.
-     */
+    /** Returns whether the text is a literal loopback address or {@code localhost}. */
     public static boolean isLoopback(final String literal) {
         final InetAddress address = addressOf(literal);
         return address != null && address.isLoopbackAddress();
     }
 
     /**
-     * Whether a host is an address and no name that could lead elsewhere.
-     *
-     * @return true for a literal address, with or without brackets, and for localhost.
+     * Returns whether a host is a literal address, with or without brackets, or {@code localhost}, rather than a name
+     * that could resolve elsewhere.
      */
     public static boolean isAddress(final String host) {
         return host.startsWith("[") || addressOf(host) != null;
     }
 
-    /** Whether replies would go to this literal address. */
+    /** Returns whether replies would go to the given literal address. */
     boolean isAt(final String literal) {
         final InetAddress address = addressOf(literal);
         return address != null && address.equals(addressOf(host));

@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secrets by which clients and members prove who they are, or none at all. An owner, a role or one member of a cluster, may have several:
- * each is accepted, so that secrets can be changed while everybody goes on. Immutable. Never printed.
+ * The shared secrets with which clients and members authenticate. Each owner, which is a role or one member, may have
+ * several. All are accepted, so that secrets can be rotated without downtime. Immutable, and {@link #toString} reveals
+ * only the owners.
  */
 public final class Secrets {
     /** No secrets: only clients on this machine are accepted. */
@@ -24,15 +25,15 @@ public final class Secrets {
     /** Shortest secret that is accepted, bytes. */
     public static final int MIN_LENGTH = SecretsReader.MIN_LENGTH;
 
-    /** Owner of the secret of a single member: its number follows. */
+    /** The prefix of a single member's owner name, which is followed by the member ID. */
     static final String OF_MEMBER = SecretsReader.OF_MEMBER;
 
     private final Map<String, List<byte[]>> byOwner = new TreeMap<>();
 
     /**
-     * Secrets by role.
+     * Creates a set with one secret per role.
      *
-     * @param byRole copied; a role that is missing here cannot connect, unless all are missing.
+     * @param byRole the secrets, which are copied. A role without one cannot connect, unless the map is empty.
      */
     public Secrets(final Map<Role, byte[]> byRole) {
         byRole.forEach((role, secret) -> byOwner.put(role.name(), List.of(secret.clone())));
@@ -46,12 +47,7 @@ public final class Secrets {
         return copy;
     }
 
-    /**
-     * New secrets for all roles.
-     *
-     * @param random source of their bytes.
-     * @return one secret a role, {@link #GENERATED_LENGTH} bytes each.
-     */
+    /** Generates one random secret of {@link #GENERATED_LENGTH} bytes for each role. */
     public static Secrets generate(final SecureRandom random) {
         final Secrets generated = new Secrets();
         for (final Role role : Role.values()) {
@@ -68,22 +64,18 @@ public final class Secrets {
         return secret;
     }
 
-    /** Whether nobody has a secret: true for {@link #NONE}. */
+    /** Returns whether there are no secrets, as in {@link #NONE}. */
     public boolean isEmpty() {
         return byOwner.isEmpty();
     }
 
-    /** The secret by which a role proves itself: a copy of its bytes, the first if there are several; null if it has none. */
+    /** Returns a copy of a role's first secret, or null if it has none. */
     public byte @Nullable [] of(final Role role) {
         final List<byte[]> secrets = byOwner.get(role.name());
         return secrets == null ? null : secrets.getFirst().clone();
     }
 
-    /**
-     * The same with new secrets for the members of a cluster, one for each, in place of those that they had.
-     *
-     * @param random source of their bytes.
-     */
+    /** Returns a copy in which all member secrets are replaced by a new random one for each of the given members. */
     public Secrets withMembers(final SecureRandom random, final List<Integer> members) {
         final Secrets copy = new Secrets();
         byOwner.forEach((owner, secrets) -> {
@@ -95,7 +87,7 @@ public final class Secrets {
         return copy;
     }
 
-    /** The secrets of a role alone: what belongs on a machine where nobody else speaks. */
+    /** Returns only one role's secrets, for machines that run only clients of that role. */
     public Secrets only(final Role role) {
         final Secrets copy = new Secrets();
         copy.byOwner.put(role.name(), byOwner.getOrDefault(role.name(), List.of()));
@@ -103,10 +95,10 @@ public final class Secrets {
     }
 
     /**
-     * The secrets that a sender may prove itself by.
+     * Returns the secrets with which a sender may authenticate.
      *
-     * @param sender id that it claims; of a member, {@link #senderOf}.
-     * @return the one to use first, first; empty if it cannot connect.
+     * @param sender the claimed sender ID; for a member, see {@link #senderOf}.
+     * @return copies of the secrets, the preferred one first; empty if the sender has none.
      */
     public List<byte[]> accepted(final Role role, final int sender) {
         final List<byte[]> accepted = new ArrayList<>();
@@ -118,7 +110,7 @@ public final class Secrets {
         return accepted;
     }
 
-    /** Finds the secret that a proof was made with: the secret; null if the proof is wrong. */
+    /** Returns the secret that a proof was made with, or null if the proof is invalid. */
     public byte @Nullable [] provedBy(
             final Role role, final int sender, final long sessionId, final byte[] nonce, final byte[] proof) {
         for (final byte[] secret : accepted(role, sender)) {
@@ -129,16 +121,12 @@ public final class Secrets {
         return null;
     }
 
-    /** As whom a member speaks: id of the sender; never 0, which is any member. */
+    /** Returns a member's sender ID. It is never 0, which means an unspecified member. */
     public static int senderOf(final int member) {
         return member + 1;
     }
 
-    /**
-     * Whether members may prove themselves by a secret that they share, so that one could speak for another.
-     *
-     * @return true for secrets of version 0.1.
-     */
+    /** Returns whether the members share a secret, as in version 0.1, so that one could impersonate another. */
     public boolean isSharedByMembers() {
         return byOwner.containsKey(Role.MEMBER.name());
     }

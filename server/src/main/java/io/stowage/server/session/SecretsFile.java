@@ -14,7 +14,7 @@ import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.Set;
 
-/** The file that holds the secrets; {@link SecretsReader} tells what it looks like. */
+/** Reads and writes the secrets file, whose format {@link SecretsReader} describes. */
 public final class SecretsFile {
     private static final Set<PosixFilePermission> OWNER_ONLY =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
@@ -22,10 +22,9 @@ public final class SecretsFile {
     private SecretsFile() {}
 
     /**
-     * Reads the secrets.
+     * Reads a secrets file.
      *
-     * @return the secrets of the roles that it names.
-     * @throws ServerException if it is missing, readable by others, or not well formed; the message says what to do.
+     * @throws ServerException if it is missing, readable by other users, or malformed; the message says what to do.
      */
     public static Secrets read(final Path file) {
         try {
@@ -50,7 +49,7 @@ public final class SecretsFile {
                         .append('\n')));
         try {
             if (isPosix(file)) {
-                // The permissions are set before the first byte is written: nobody can open it in between.
+                // Set the permissions on creation, so that no other user can open the file before it is written.
                 Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
             } else {
                 Files.createFile(file);

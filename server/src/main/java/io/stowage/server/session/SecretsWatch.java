@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the secrets file again when it has changed, so that secrets can be changed without a restart. What cannot be used is told, and the
- * secrets of before stay in force.
+ * Reloads the secrets file when it changes, so that secrets can be rotated without a restart. If the file is invalid, a
+ * warning is logged and the previous secrets stay in use.
  */
 public final class SecretsWatch {
     private static final Logger LOGGER = LoggerFactory.getLogger(SecretsWatch.class);
@@ -16,11 +16,11 @@ public final class SecretsWatch {
     private SecretsWatch() {}
 
     /**
-     * Begins to watch a file.
+     * Starts to watch a secrets file.
      *
-     * @param isRead whether it was just read; else it is read as soon as it is there.
-     * @param taker gets them, on the thread of the watch, each time that they have changed.
-     * @return to be closed.
+     * @param isRead whether it is already loaded; if not, it is loaded as soon as it exists.
+     * @param taker receives the new secrets after each change, on the watch's thread.
+     * @return the watch, to be closed by the caller.
      */
     public static FileWatch start(final Path file, final boolean isRead, final Consumer<Secrets> taker) {
         return new FileWatch("stowage-secrets", List.of(file), isRead, () -> read(file, taker)).start();

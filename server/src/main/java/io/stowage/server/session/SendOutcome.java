@@ -1,19 +1,19 @@
 package io.stowage.server.session;
 
-/** What became of a frame for a client. */
+/** The result of sending a frame to a client. */
 public enum SendOutcome {
-    /** The client's image has it. */
+    /** The frame was written to the response publication. */
     SENT,
 
-    /** It waits; a later turn of the loop sends it. */
+    /** The frame is queued, and will be sent in a later duty cycle. */
     QUEUED,
 
-    /** Too much waits already: the client is too slow. */
+    /** The reply queue is full, because the client is too slow. */
     QUEUE_FULL,
 
-    /** The response channel cannot carry so long a frame. */
+    /** The frame exceeds the response channel's maximum length. */
     TOO_LONG,
 
-    /** The response channel is gone for good. */
+    /** The response channel is permanently closed. */
     GONE
 }

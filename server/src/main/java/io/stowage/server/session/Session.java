@@ -4,7 +4,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.SessionProof;
 import org.jspecify.annotations.Nullable;
 
-/** One client: who it is, what it may still send, and how it is answered. Belongs to the server's thread. */
+/** A client session of a standalone server: its identity, state and reply channel. Confined to the server thread. */
 public final class Session implements Speaker {
     private final long id;
     private final Origin origin;
@@ -24,10 +24,10 @@ public final class Session implements Speaker {
     private boolean attended;
 
     /**
-     * A session that is about to connect.
+     * Creates a session in the CONNECTING state.
      *
-     * @param id     positive, unique since the server started.
-     * @param memory for the frames that wait for it.
+     * @param id a positive ID, unique since the server started.
+     * @param memory the pool for its reply queue.
      */
     Session(final long id, final Origin origin, final ConnectAttempt attempt, final ReplyMemory memory) {
         this.id = id;
@@ -36,7 +36,7 @@ public final class Session implements Speaker {
         this.replies = new ReplyChannel(memory);
     }
 
-    /** The id in the log and on the wire: positive. */
+    /** Returns the positive session ID used in the log and on the wire. */
     public long id() {
         return id;
     }
@@ -51,17 +51,16 @@ public final class Session implements Speaker {
         return attempt.claim().sender();
     }
 
-    /** Where it stands. */
     public SessionState state() {
         return state;
     }
 
-    /** Whether its commands are taken: true in {@link SessionState#OPEN}. */
+    /** Returns whether the session is {@link SessionState#OPEN}, and so may send requests. */
     public boolean isOpen() {
         return state == SessionState.OPEN;
     }
 
-    /** Notes that a frame arrived. */
+    /** Records that a frame has arrived, which restarts the session timeout. */
     public void heard(final long nowNs) {
         lastHeardNs = nowNs;
     }
@@ -100,7 +99,10 @@ public final class Session implements Speaker {
         deadlineNs = value;
     }
 
-    /** Whether the client was asked for its next step long enough ago; false where the server has not come to it yet. */
+    /**
+     * Returns whether the server has been waiting longer than the given time for the client's next handshake step. It
+     * is false while the handshake is still queued.
+     */
     boolean isWaitingFor(final long timeNs, final long nowNs) {
         return isAsked && nowNs - askedNs > timeNs;
     }
@@ -110,7 +112,6 @@ public final class Session implements Speaker {
         askedNs = nowNs;
     }
 
-    /** The way back to the client. */
     ReplyChannel replies() {
         return replies;
     }
@@ -126,7 +127,9 @@ public final class Session implements Speaker {
         nonce = value;
     }
 
-    /** Whether every turn of the loop looks at it: it connects, ends, or has frames that wait. */
+    /**
+     * Returns whether the session is polled in each duty cycle, because it is connecting, ending or has queued frames.
+     */
     boolean attended() {
         return attended;
     }
@@ -135,7 +138,10 @@ public final class Session implements Speaker {
         attended = value;
     }
 
-    /** The one place where the state changes; false, and nothing changed, where the table does not have it. */
+    /**
+     * Changes the session's state. Returns false, and changes nothing, if {@link SessionState} does not allow the
+     * transition.
+     */
     boolean become(final SessionState next, final @Nullable EndReason why) {
         if (!state.mayBecome(next)) {
             return false;

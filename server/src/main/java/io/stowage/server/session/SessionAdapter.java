@@ -11,9 +11,12 @@ import java.util.UUID;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes the messages by which clients open, keep and close sessions. Belongs to the server's thread. */
+/**
+ * Decodes and dispatches the messages with which clients open, keep alive and close sessions. Confined to the server
+ * thread.
+ */
 public final class SessionAdapter {
-    /** Blocks that every version has: clients may be older than this server. */
+    /** The length of the fields that all versions have, because clients may be older than this server. */
     private static final int LEAST_KEEP_ALIVE_LENGTH = FirstBlock.length(SessionKeepAliveDecoder.class);
 
     private static final int LEAST_CLOSE_LENGTH = FirstBlock.length(SessionCloseDecoder.class);
@@ -26,7 +29,6 @@ public final class SessionAdapter {
     private final SessionKeepAliveDecoder keepAlive = new SessionKeepAliveDecoder();
     private final SessionCloseDecoder close = new SessionCloseDecoder();
 
-    /** An adapter of one server. */
     public SessionAdapter(
             final long clusterHigh,
             final long clusterLow,
@@ -38,7 +40,7 @@ public final class SessionAdapter {
         this.supervisor = supervisor;
     }
 
-    /** Whether a message is about sessions: whether {@link #onFrame} takes it. */
+    /** Returns whether a message type is a session message, to be passed to {@link #onFrame}. */
     public static boolean takes(final int templateId) {
         return templateId == ConnectRequestDecoder.TEMPLATE_ID
                 || templateId == ChallengeResponseDecoder.TEMPLATE_ID
@@ -47,10 +49,10 @@ public final class SessionAdapter {
     }
 
     /**
-     * Takes a frame of a template that {@link #takes} names, with an SBE header of this schema.
+     * Handles a session message, whose schema and template the caller has checked.
      *
-     * @param session on that image, or null.
-     * @return false where it is malformed or comes at the wrong time, and nothing was done.
+     * @param session the session on the image, or null.
+     * @return false if the message was dropped as malformed or unexpected.
      */
     public boolean onFrame(
             final Origin origin,
@@ -88,8 +90,8 @@ public final class SessionAdapter {
         if (session != null
                 && session.isOpen()
                 && session.attempt().claim().correlationId() == connect.correlationId()) {
-            // Clients that wait ask whether this is still their server, all at once when it is slow: nothing is
-            // allocated.
+            // Waiting clients repeat their connect request to detect a restart. On a slow server all do so at once, so
+            // do not allocate.
             session.heard(nowNs);
             return true;
         }

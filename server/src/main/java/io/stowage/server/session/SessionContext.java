@@ -8,7 +8,7 @@ import java.security.SecureRandom;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
-/** What sessions need of a host's settings: the keys {@code session.*}, which {@link Key} explains, and the secrets. */
+/** A host's session settings: its secrets and the {@code session.*} keys, which {@link Key} documents. */
 public final class SessionContext {
     private final HostConfig config;
     private final SecureRandom random = new SecureRandom();
@@ -17,7 +17,7 @@ public final class SessionContext {
     private @Nullable Path secretsFile;
     private @Nullable Path accountsFile;
 
-    /** With the defaults. */
+    /** Creates a context with default settings. */
     public SessionContext() {
         this(new HostConfig());
     }
@@ -76,9 +76,9 @@ public final class SessionContext {
     }
 
     /**
-     * Secrets of the roles. Without them only clients on this machine are accepted.
+     * Sets the secrets of the roles. Without secrets, only clients on this machine are accepted.
      *
-     * @param value secrets, or {@link Secrets#NONE}.
+     * @param value the secrets, or {@link Secrets#NONE}.
      */
     public SessionContext secrets(final Secrets value) {
         config.requireNotConcluded();
@@ -87,9 +87,9 @@ public final class SessionContext {
     }
 
     /**
-     * Reads the secrets from a file, which is read again whenever it changes.
+     * Loads the secrets from a file, which is reloaded whenever it changes.
      *
-     * @param value path, as {@link SecretsFile}.
+     * @param value the path of a {@link SecretsFile}.
      * @throws ServerException if it cannot be used.
      */
     public SessionContext secretsFile(final Path value) {
@@ -98,39 +98,42 @@ public final class SessionContext {
         return this;
     }
 
-    /** Begins without secrets, and takes those of this file once it is there. */
+    /** Starts without secrets, and loads them from the given file once it exists. */
     public SessionContext awaitSecretsFile(final Path value) {
         secrets(Secrets.NONE);
         secretsFile = value;
         return this;
     }
 
-    /** Names the list of this machine's accounts, like {@code /etc/passwd}: a host without secrets warns where several people have one. */
+    /**
+     * Sets the file that lists this machine's accounts, such as {@code /etc/passwd}. A host without secrets warns if it
+     * lists several users.
+     */
     public SessionContext accountsFile(final Path value) {
         config.requireNotConcluded();
         accountsFile = value;
         return this;
     }
 
-    /** {@return the list of this machine's accounts; null: none is read} */
+    /** {@return the file that lists this machine's accounts, or null if none is checked} */
     public @Nullable Path accountsFile() {
         return accountsFile;
     }
 
-    /** {@return where all doors of the host note whom they refuse} */
+    /** {@return the record of the handshakes that the host's listeners have refused} */
     public Refusals refusals() {
         return refusals;
     }
 
-    /** {@return where the secrets come from; null where they were told} */
+    /** {@return the secrets file, or null if the secrets do not come from a file} */
     public @Nullable Path secretsFile() {
         return secretsFile;
     }
 
     /**
-     * Takes other secrets while the server runs: they decide on the next handshakes. Sessions that are open stay open. Any thread.
+     * Replaces the secrets of a running host for future handshakes; open sessions stay open. Thread-safe.
      *
-     * @param value secrets; not {@link Secrets#NONE}.
+     * @param value the new secrets, which must not be {@link Secrets#NONE}.
      */
     public void renewSecrets(final Secrets value) {
         if (value.isEmpty()) {
@@ -139,7 +142,7 @@ public final class SessionContext {
         secrets = value;
     }
 
-    /** {@return secrets of the roles, as they are now} */
+    /** {@return the current secrets} */
     public Secrets secrets() {
         return secrets;
     }
@@ -153,7 +156,7 @@ public final class SessionContext {
         return config.isTrue(Key.SESSION_OPERATOR_MAY_ACT_FOR_OTHERS);
     }
 
-    /** {@return source of the challenges} */
+    /** {@return the secure random source for challenges} */
     public SecureRandom random() {
         return random;
     }

@@ -10,7 +10,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** What a host tells a client about its session: open, refused or closed. One frame, used again and again. */
+/** A reusable encoder for the event that notifies a client that its session is open, refused or closed. */
 public final class SessionEventFrame {
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(512);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -21,9 +21,9 @@ public final class SessionEventFrame {
     private final int maxCommandLength;
 
     /**
-     * The frame of one host.
+     * Creates the encoder for one host.
      *
-     * @param leaderMember that speaks; -1 standalone.
+     * @param leaderMember the member ID to report as the leader, or -1 for a standalone server.
      */
     public SessionEventFrame(
             final long clusterHigh, final long clusterLow, final int leaderMember, final int maxCommandLength) {
@@ -33,7 +33,7 @@ public final class SessionEventFrame {
         this.maxCommandLength = maxCommandLength;
     }
 
-    /** Fills the frame as {@link #encode} does, with the end of a handshake: refused, or open where the refusal is null. */
+    /** Encodes the result of a handshake with {@link #encode}: open if the refusal is null, and otherwise refused. */
     public DirectBuffer verdict(
             final long correlationId, final long sessionId, final long position, final @Nullable Refusal why) {
         return why == null
@@ -49,12 +49,12 @@ public final class SessionEventFrame {
     }
 
     /**
-     * Fills the frame.
+     * Encodes a session event.
      *
-     * @param position of the log, bytes.
-     * @param result   OK: open; else refused or closed.
-     * @param closed   TRUE where the session was open.
-     * @return buffer with the frame at 0, {@link #length()} bytes, valid until the next call.
+     * @param position the current log position.
+     * @param result OK if the session is open, and otherwise why it was refused or closed.
+     * @param closed TRUE if an open session is being closed.
+     * @return a buffer with the {@link #length()} bytes of the frame at offset 0, valid until the next call.
      */
     public DirectBuffer encode(
             final long correlationId,
@@ -80,7 +80,7 @@ public final class SessionEventFrame {
         return buffer;
     }
 
-    /** How long the frame is that was filled last, bytes. */
+    /** Returns the length in bytes of the last encoded frame. */
     public int length() {
         return MessageHeaderEncoder.ENCODED_LENGTH + event.encodedLength();
     }

@@ -6,7 +6,7 @@ import io.stowage.codecs.ResultCode;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
-/** Encodes what the server itself tells a session: challenge, open, refused, closed. */
+/** Sends a standalone server's session messages to clients: challenge, open, refused and closed. */
 public final class SessionEvents {
     private static final int STANDALONE = -1;
 
@@ -14,9 +14,9 @@ public final class SessionEvents {
     private final LongSupplier position;
 
     /**
-     * For one server.
+     * Creates the sender for one server.
      *
-     * @param position of its log, bytes.
+     * @param position supplies the server's log position.
      */
     public SessionEvents(
             final long clusterHigh, final long clusterLow, final int maxCommandLength, final LongSupplier position) {

@@ -3,8 +3,8 @@ package io.stowage.server.session;
 import io.stowage.codecs.wire.SessionProof;
 
 /**
- * The handshakes of a standalone server: request, challenge, proof. What {@link Admission} says of them is sent on the response channel that
- * the client named. Belongs to the server's thread.
+ * Runs a standalone server's handshakes: request, challenge and proof. {@link Admission} decides, and the result is
+ * sent on the client's response channel. Confined to the server thread.
  */
 final class SessionGate {
     private final Admission admission;
@@ -27,12 +27,15 @@ final class SessionGate {
         this.supervisor = supervisor;
     }
 
-    /** Begins a handshake; false where the request is dropped because nobody can be answered. */
+    /**
+     * Starts or continues a handshake. Returns false if the request is dropped because its response address is not
+     * allowed or a handshake limit is reached.
+     */
     boolean onConnect(final Origin origin, final ConnectAttempt attempt, final long nowNs) {
         final Session before = origin.sessionOf(attempt.aeronSessionId());
         if (before != null
                 && before.attempt().claim().correlationId() == attempt.claim().correlationId()) {
-            // Sent again because the answer did not come: the handshake goes on where it stands.
+            // A retransmitted request: continue the existing handshake.
             before.heard(nowNs);
             if (before.state() == SessionState.CHALLENGED) {
                 supervisor.challenge(before);

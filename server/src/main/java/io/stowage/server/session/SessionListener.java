@@ -1,20 +1,20 @@
 package io.stowage.server.session;
 
-/** What the loop wants to know of sessions. Called on the server's thread. */
+/** Receives the lifecycle events of a standalone server's sessions, on the server thread. */
 public interface SessionListener {
-    /** A session takes commands now. */
+    /** Called when a session has opened and may send requests. */
     void onOpened(Session session);
 
-    /** A handshake is refused. */
+    /** Called when a handshake is refused. */
     void onRefused(Session session, Refusal why);
 
     /**
-     * A session takes nothing any more.
+     * Called when a session or handshake ends.
      *
-     * @param wasOpen whether the log may hold commands of it.
+     * @param wasOpen whether the session was open, so that the log may hold its commands.
      */
     void onEnded(Session session, EndReason why, boolean wasOpen);
 
-    /** Some time has passed, whatever happened in it. */
+    /** Called periodically, after the session timeouts have been checked. */
     default void onTick() {}
 }

@@ -4,11 +4,12 @@ import io.stowage.codecs.Role;
 import java.util.function.ToIntFunction;
 
 /**
- * Who may have how many sessions. Clients of one kind get as many as are configured. Where they have taken all, there are still some for each of the other kinds: a sixteenth of
- * the number for extent managers, chunks and service managers, and {@link #KEPT_FOR_OPERATORS}.
+ * Divides the session limit among roles, so that one role cannot lock out the others. Any one role may use the whole
+ * configured limit. Beyond that, a sixteenth of the limit stays available to each of extent managers, chunks and
+ * service managers, and {@link #KEPT_FOR_OPERATORS} sessions to operators.
  */
 public final class SessionShares {
-    /** Sessions that operators may have beyond the limit: whoever has to look why it is reached must get in. */
+    /** The sessions reserved for operators beyond the limit, so that they can investigate why it was reached. */
     public static final int KEPT_FOR_OPERATORS = 16;
 
     private static final int PARTS = 16;
@@ -16,12 +17,12 @@ public final class SessionShares {
 
     private SessionShares() {}
 
-    /** How many there can be in all. */
+    /** Returns the maximum total number of sessions, including all reserves. */
     public static int atMost(final int maxSessions) {
         return withParts(maxSessions) + KEPT_FOR_OPERATORS;
     }
 
-    /** Whether a role may have one more. */
+    /** Returns whether a role may open another session, given the numbers open in total and for each role. */
     public static boolean hasRoom(
             final Role role, final int maxSessions, final int open, final ToIntFunction<Role> openOf) {
         if (role == Role.OPERATOR) {
@@ -38,7 +39,9 @@ public final class SessionShares {
         return open - ofOperators + kept < withParts(maxSessions);
     }
 
-    /** With the parts of the two kinds that the most numerous one leaves alone. */
+    /**
+     * Returns the limit plus the reserves of two of the three sharing roles, so that the third can use the whole limit.
+     */
     private static int withParts(final int maxSessions) {
         return maxSessions + (SHARING.length - 1) * (maxSessions / PARTS);
     }

@@ -12,21 +12,23 @@ import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the sessions going: connects their response channels, sends what waits, ends them. Belongs to the server's thread
- * and never waits: {@link #attend} does what can be done now, {@link #tick} looks at the time-outs.
+ * Manages a standalone server's sessions: connects their response channels, sends queued frames, and ends them. It
+ * never blocks: {@link #attend} does the pending work, and {@link #tick} checks the timeouts. Confined to the server
+ * thread.
  */
 public final class SessionSupervisor {
-    /** Time that the last frames of a session get to reach its client, nanoseconds. */
+    /** How long an ending session may take to send its last frames. */
     public static final long ENDING_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * Response channels that the media driver opens at a time. It opens one after the other: with hundreds in its queue, as after a restart,
-     * it would be busy with those of clients that have given up meanwhile, and late for all others.
+     * The limit on response channels being opened concurrently. The media driver opens them one by one. With hundreds
+     * queued, as after a restart, it would spend its time on clients that have already given up.
      */
     static final int OPENED_AT_ONCE = 16;
 
     /**
-     * The driver asks an address ten times a second whether it listens. One that has asked for nothing hears no more of it than a request was worth.
+     * The timeout for connecting to a response address other than the request's source. The driver sends it ten setup
+     * frames per second, so a short timeout limits traffic amplification.
      */
     private static final long UNPROVED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -45,9 +47,9 @@ public final class SessionSupervisor {
     private long queuedCount;
 
     /**
-     * A supervisor of no sessions yet.
+     * Creates a supervisor.
      *
-     * @param errorHandler told about what is not a client's fault.
+     * @param errorHandler receives errors that are not caused by a client.
      */
     public SessionSupervisor(
             final Aeron aeron,
@@ -65,9 +67,9 @@ public final class SessionSupervisor {
     }
 
     /**
-     * Sends a frame to a session, or keeps it until the client takes it. A client that is too slow loses its session.
+     * Sends or queues a frame for a session, and closes the session if its queue overflows.
      *
-     * @return false where the response channel cannot carry a frame of this length; nothing was sent then.
+     * @return false if the frame is too long for the response channel and was not sent.
      */
     public boolean send(final Session session, final DirectBuffer buffer, final int offset, final int length) {
         final SendOutcome outcome = session.replies().send(buffer, offset, length);
@@ -78,17 +80,17 @@ public final class SessionSupervisor {
         return true;
     }
 
-    /** The longest frame that a session's response channel carries, bytes. */
+    /** Returns the maximum frame length of a session's response channel, in bytes. */
     public int maxFrameLength(final Session session) {
         return session.replies().maxFrameLength();
     }
 
-    /** Frames that had to wait because a response channel was full. */
+    /** Returns the number of frames that were queued because a response channel was full. */
     public long queuedCount() {
         return queuedCount;
     }
 
-    /** What clients have not taken yet: bytes of the frames that wait now, with their headers. */
+    /** Returns the bytes currently queued for all clients, including queue headers. */
     public long waitingBytes() {
         long bytes = 0;
         for (int i = 0; i < attended.size(); i++) {
@@ -97,17 +99,17 @@ public final class SessionSupervisor {
         return bytes;
     }
 
-    /** Whether any session connects, ends, or has frames that wait: whether {@link #attend} has something to look at. */
+    /** Returns whether any session is connecting, ending or has queued frames. */
     public boolean isAttending() {
         return !attended.isEmpty();
     }
 
-    /** Whether any session is open, opening or ending. */
+    /** Returns whether any session is open, opening or ending. */
     public boolean hasSessions() {
         return table.size() > 0;
     }
 
-    /** One turn: response channels that connected, frames that waited, sessions that end. */
+    /** Advances connecting and ending sessions, and sends queued frames. Returns the work count. */
     public int attend(final long nowNs) {
         int workCount = 0;
         for (int i = lostImages.size() - 1; i >= 0; i--) {
@@ -129,7 +131,7 @@ public final class SessionSupervisor {
         return workCount;
     }
 
-    /** Looks at the time-outs of all sessions. */
+    /** Ends the sessions that have timed out or lost their response channel, and returns their number. */
     public int tick(final long nowNs) {
         int workCount = 0;
         for (int i = table.size() - 1; i >= 0; i--) {
@@ -150,9 +152,8 @@ public final class SessionSupervisor {
     }
 
     /**
-     * Ends a session: tells the client why, behind whatever it has not taken yet.
-     *
-     * @param session to end; one that ends already is left alone.
+     * Ends a session, and sends the client the reason after any queued frames. Does nothing if the session is already
+     * ending.
      */
     public void end(final Session session, final EndReason why, final long nowNs) {
         final SessionState before = session.state();
@@ -166,7 +167,7 @@ public final class SessionSupervisor {
         }
     }
 
-    /** Ends all sessions, for the server stops. */
+    /** Ends all sessions because the server is stopping. */
     public void endAll(final long nowNs) {
         for (int i = table.size() - 1; i >= 0; i--) {
             end(table.at(i), EndReason.SERVER_CLOSED, nowNs);
@@ -174,7 +175,7 @@ public final class SessionSupervisor {
     }
 
     /**
-     * Notes that the image of a client is gone. May be called from Aeron's handlers: nothing is closed before the next turn.
+     * Schedules the session on a lost image to be closed in the next duty cycle. May be called from Aeron's handlers.
      */
     public void onImageLost(final Origin origin, final int aeronSessionId) {
         final Session session = origin.sessionOf(aeronSessionId);
@@ -183,7 +184,7 @@ public final class SessionSupervisor {
         }
     }
 
-    /** Starts a handshake: adds the session, whose response publication is opened when its turn comes. */
+    /** Adds a new session, and queues the opening of its response channel. */
     void connect(final Session session, final long nowNs) {
         session.heard(nowNs);
         table.add(session);
@@ -191,7 +192,7 @@ public final class SessionSupervisor {
         waiting.add(session);
     }
 
-    /** Answers a challenge that was met. */
+    /** Opens a session whose proof is valid, and notifies the client. */
     void open(final Session session) {
         if (session.become(SessionState.OPEN, null)) {
             listener.onOpened(session);
@@ -199,7 +200,7 @@ public final class SessionSupervisor {
         }
     }
 
-    /** Refuses a session that was challenged. */
+    /** Refuses a session whose response channel is connected, and sends the reason. */
     void refuse(final Session session, final Refusal why, final long nowNs) {
         session.refuse(why);
         if (session.become(SessionState.ENDING, EndReason.REFUSED)) {
@@ -211,7 +212,7 @@ public final class SessionSupervisor {
         }
     }
 
-    /** Sends the challenge, the first time and when the client asks again. */
+    /** Sends or resends a session's challenge. */
     void challenge(final Session session) {
         settle(session, events.challenge(session));
     }
@@ -327,7 +328,7 @@ public final class SessionSupervisor {
         }
     }
 
-    /** Ends a session at once, without a word. */
+    /** Closes a session immediately, without notifying the client. */
     void close(final Session session, final EndReason why) {
         final SessionState before = session.state();
         if (!session.become(SessionState.CLOSED, why)) {
@@ -338,7 +339,8 @@ public final class SessionSupervisor {
         }
         table.remove(session);
         openingCount -= session.replies().isOpening() ? 1 : 0;
-        // What a slow client has not read yet must not keep the buffers: it has to connect again anyway.
+        // Revoke a slow client's publication, so that unread data does not pin its buffers. The client must reconnect
+        // anyway.
         session.replies().close(aeron, why == EndReason.TOO_SLOW);
     }
 

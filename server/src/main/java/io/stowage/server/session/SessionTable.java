@@ -7,26 +7,26 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** All sessions that are not closed. Belongs to the server's thread; reading it does not allocate. */
+/** A standalone server's sessions that are not closed. Confined to the server thread; reads do not allocate. */
 public final class SessionTable implements Admission.OpenSessions {
     private final Long2ObjectHashMap<Session> byId = new Long2ObjectHashMap<>();
     private final List<Session> all = new ArrayList<>();
     private final AtomicLong lastId = new AtomicLong();
 
-    /** The session with an id: the session, or null if it is over. */
+    /** Returns the session with the given ID, or null if it is closed or unknown. */
     public @Nullable Session byId(final long sessionId) {
         return byId.get(sessionId);
     }
 
-    /** How many there are, in all states. */
+    /** Returns the number of sessions, including those that are connecting or ending. */
     public int size() {
         return all.size();
     }
 
     /**
-     * One of them, for walking over all by index.
+     * Returns the session at an index, for iteration.
      *
-     * @param index 0 to {@link #size()} - 1; the order means nothing and changes with every removal.
+     * @param index 0 to {@link #size()} - 1; the order is arbitrary, and changes on removal.
      */
     public Session at(final int index) {
         return all.get(index);
@@ -53,19 +53,17 @@ public final class SessionTable implements Admission.OpenSessions {
     }
 
     /**
-     * Whether an event is meant for a session.
+     * Returns whether a session is open and is a recipient of an event.
      *
-     * @param id of the extent manager or chunk; 0: all of the role.
-     * @return whether it is open and of that role and id.
+     * @param id the ID of the extent manager or chunk addressed, or 0 for all clients of the role.
      */
     public static boolean concerns(final Session session, final Role role, final int id) {
         return session.isOpen() && session.role() == role && (id == 0 || id == session.sender());
     }
 
     /**
-     * A number for a session, greater than all before: of two sessions of one client the newer one speaks. Any thread.
-     *
-     * @return positive.
+     * Allocates a positive session ID above all earlier ones, so that a client's newer session supersedes its older
+     * one. Thread-safe.
      */
     public long nextId() {
         return lastId.incrementAndGet();

@@ -2,18 +2,21 @@ package io.stowage.server.session;
 
 import io.stowage.codecs.Role;
 
-/** Who sends requests: what its session was opened as, in every host. */
+/** The authenticated role and sender ID of a session, for any transport or kind of host. */
 public interface Speaker {
-    /** Its role. */
     Role role();
 
-    /** The id in whose name it speaks: extent manager or chunk id; 0 for the others, and for a chunk that has yet to register. */
+    /**
+     * Returns the ID of the extent manager or chunk, or a member's ID plus one. It is 0 for other roles, and for a
+     * chunk that has not registered yet.
+     */
     int sender();
 
     /**
-     * Whether it may speak in this name: extent managers and chunks only in their own, the others in any.
+     * Returns whether the session may use a sender ID. Extent managers and chunks may use only their own, and other
+     * roles any.
      *
-     * @param named sender in the header of a request, or the chunk that it keeps alive.
+     * @param named the sender in a request's header, or the chunk in a keepalive.
      */
     default boolean maySpeakFor(final int named) {
         return switch (role()) {

@@ -1,11 +1,11 @@
 /**
- * Who speaks with the server: handshake, roles, response channels, slow clients, time-outs.
+ * Client sessions: handshakes, roles, response channels, slow clients and timeouts.
  *
- * <p>Who gets a session, here and at the doors in {@code cluster.session} and {@code datagram}, is decided in
- * {@link io.stowage.server.session.Admission}.
+ * <p>{@link io.stowage.server.session.Admission} decides which clients get a session, also for cluster members and for
+ * the datagram and TLS listeners.
  *
- * <p>The sessions here belong to the server's one thread. Nothing blocks: publications are added asynchronously, and what a
- * client does not take waits in a bounded queue of its own. Only the server uses it, and tools the secrets.
+ * <p>A standalone server's sessions are confined to the server thread. Nothing blocks: publications are added
+ * asynchronously, and each slow client's replies wait in a bounded queue.
  */
 @NullMarked
 package io.stowage.server.session;

@@ -30,18 +30,21 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 public final class DiskSpace {
-    /** Where a member stages the state that it fetches. What an interrupted fetch left there is of no use. */
+    /**
+     * The subdirectory in which a member stages the state that it fetches. The remains of an interrupted fetch can be
+     * deleted.
+     */
     public static final String STAGING_DIRECTORY = "replacement";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(DiskSpace.class);
     private static final String RESERVE_FILE = "snapshot.reserve";
 
-    /** The margin takes what is written while a snapshot is made. */
+    /** The upper limit of the margin, which absorbs the writes that occur while a snapshot is taken. */
     private static final long MAX_MARGIN_BYTES = 1L << 30;
 
     private static final int MARGINS_PER_DISK = 4;
 
-    /** Beside two snapshots, the reserve holds this fraction of {@code journal.reserve-bytes} for the log. */
+    /** In addition to two snapshots, the reserve holds {@code journal.reserve-bytes} divided by this, for the log. */
     private static final int LOG_RESERVE_DIVISOR = 4;
 
     private final Path directory;
@@ -55,7 +58,7 @@ public final class DiskSpace {
 
     private volatile long snapshotBytes;
 
-    /** Does not touch the directory yet. */
+    /** Creates the manager without accessing the directory. */
     public DiskSpace(
             final Path directory,
             final Journal.Context journal,
@@ -71,22 +74,25 @@ public final class DiskSpace {
         this.reserve = new ReserveFile(directory.resolve(RESERVE_FILE));
     }
 
-    /** What this process may still write, in bytes. */
+    /** Returns the disk space available to this process. */
     public long freeBytes() {
         return file.getUsableSpace();
     }
 
-    /** Whether less than {@code journal.min-free-bytes} is free. */
+    /** Returns whether less than {@code journal.min-free-bytes} is free. */
     public boolean isNearlyFull() {
         return missingBytes(minFreeBytes) > 0;
     }
 
-    /** Bytes that are missing from the target. */
+    /** Returns how far the free space is below the target, or 0 if it is not. */
     public long shortfallBytes() {
         return missingBytes(targetBytes());
     }
 
-    /** Whether a member can start a journal and stay clear of the minimum. Less than the target, at which reclaiming stops. */
+    /**
+     * Returns whether a member can start a journal and stay well above the minimum free space. This needs less than the
+     * target, at which reclaiming stops.
+     */
     public boolean hasSpaceForJournal() {
         return freeBytes()
                 >= minFreeBytes
@@ -94,17 +100,20 @@ public final class DiskSpace {
                         + Math.max(marginBytes() / 2, journalReserveBytes + journalReserveBytes / 2);
     }
 
-    /** Free space that a member needs to write or load a snapshot, allowing for growth of a quarter. */
+    /** Returns the free space that a member needs to write or load a snapshot, allowing for 25 % growth. */
     public long neededForSnapshotBytes() {
         return DiskFaults.FULL_BYTES + snapshotBytes + snapshotBytes / 4;
     }
 
-    /** Notes the size of a snapshot; the largest one counts. */
+    /** Records the size of a snapshot. The space estimates use the largest size seen. */
     public synchronized void onSnapshot(final long bytes) {
         snapshotBytes = Math.max(snapshotBytes, bytes);
     }
 
-    /** Whether space is short, and a new snapshot of the journal would allow a file to be deleted. */
+    /**
+     * Reclaims space if it is short, and returns whether it is still short and a new snapshot would allow a journal
+     * file to be deleted.
+     */
     public boolean wantsJournalSnapshot() {
         return settings.isOn()
                 && shortfallBytes() > 0
@@ -112,7 +121,9 @@ public final class DiskSpace {
                 && JournalRetention.secondFilePosition(directory) != Long.MAX_VALUE;
     }
 
-    /** As {@link #reclaim}, before the journal is open. A member gives up its whole journal if the disk stays nearly full. */
+    /**
+     * Reclaims space before the journal is opened. If the disk stays nearly full, a member discards its whole journal.
+     */
     public synchronized void reclaimAtStart(final JournalDirectoryLock lock) {
         if (shortfallBytes() == 0) {
             return;
@@ -181,7 +192,10 @@ public final class DiskSpace {
         return deleted;
     }
 
-    /** In the order of the names, which is the oldest first. */
+    /**
+     * Deletes the files under a path in name order, which is oldest first, until the target is reached. Returns their
+     * number.
+     */
     private int deleteWhileShort(final Path path) throws IOException {
         if (shortfallBytes() == 0) {
             return 0;
@@ -203,7 +217,10 @@ public final class DiskSpace {
         return deleted;
     }
 
-    /** A restart needs space for two snapshots: a copy of the one that it loads, and the next. */
+    /**
+     * Holds disk space in reserve while there is plenty, and releases it when the disk is full. A restart needs space
+     * for two snapshots: a copy of the one that it loads, and the next.
+     */
     private void adjustReserve() throws IOException {
         final long bytes = 2 * snapshotBytes + journalReserveBytes / LOG_RESERVE_DIVISOR;
         final long releaseBelow = Math.max(bytes, neededForSnapshotBytes());
@@ -224,7 +241,10 @@ public final class DiskSpace {
         return Math.min(MAX_MARGIN_BYTES, file.getTotalSpace() / MARGINS_PER_DISK);
     }
 
-    /** A file system that cannot be queried reports no size and no free space, which is no reason to delete anything. */
+    /**
+     * Returns how much of the wanted free space is missing. It is 0 if the file system cannot be queried, so that
+     * nothing is deleted then.
+     */
     private long missingBytes(final long wantedBytes) {
         return file.getTotalSpace() == 0 ? 0 : Math.max(0, wantedBytes - freeBytes());
     }

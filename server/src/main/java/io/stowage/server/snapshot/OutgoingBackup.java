@@ -23,16 +23,15 @@ public final class OutgoingBackup implements AutoCloseable {
     private final Path file;
     private volatile @Nullable SnapshotFile current;
 
-    /** For the host of a data directory. */
     public OutgoingBackup(final Path directory) {
         this.directory = directory;
         this.file = directory.resolve("outgoing-backup.bin");
     }
 
     /**
-     * Writes the snapshot.
+     * Writes the snapshot, replacing any previous one.
      *
-     * @param position that it must include; a member's journal may lag behind its state.
+     * @param position the log position that it must include; this waits for a member's journal, which may lag.
      * @throws SnapshotException if the journal does not reach the position, or the file cannot be written.
      */
     public synchronized SnapshotFile make(final Limits limits, final long position) {
@@ -54,7 +53,10 @@ public final class OutgoingBackup implements AutoCloseable {
         }
     }
 
-    /** Reads up to so many bytes; null if the snapshot of that position is no longer kept, or the offset is outside it. */
+    /**
+     * Reads up to {@code most} bytes of the snapshot, and deletes it after its last byte. Returns null if the snapshot
+     * at that position is no longer kept, or the offset is outside it.
+     */
     public synchronized byte @Nullable [] read(final long position, final long offset, final int most) {
         final SnapshotFile kept = current;
         if (kept == null || kept.position() != position || offset < 0 || offset >= kept.bytes()) {

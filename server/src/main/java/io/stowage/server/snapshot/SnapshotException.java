@@ -4,12 +4,10 @@ package io.stowage.server.snapshot;
 public final class SnapshotException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** For what the operator can put right. */
     public SnapshotException(final String message) {
         super(message);
     }
 
-    /** For what the operator can put right. */
     public SnapshotException(final String message, final Throwable cause) {
         super(message, cause);
     }

@@ -3,10 +3,10 @@ package io.stowage.server.snapshot;
 import java.nio.file.Path;
 
 /**
- * A published snapshot.
+ * A complete snapshot file.
  *
- * @param path     of the file.
- * @param position of the last entry that is in it, bytes of log.
- * @param bytes    length of the file.
+ * @param path the file's path.
+ * @param position the log position of the last entry that it includes.
+ * @param bytes the file's length.
  */
 public record SnapshotFile(Path path, long position, long bytes) {}

@@ -15,8 +15,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A snapshot that arrives from somewhere else, piece by piece: written into an unfinished file among the others, loaded from there,
- * and published once it has proved good. Single-threaded.
+ * Receives a snapshot in pieces. It is written to a temporary file in the snapshot directory, loaded from there, and
+ * published once verified. Not thread-safe.
  */
 public final class SnapshotIntake implements AutoCloseable {
     private static final int BUFFER_LENGTH = 1 << 20;
@@ -35,11 +35,11 @@ public final class SnapshotIntake implements AutoCloseable {
     }
 
     /**
-     * Begins with nothing.
+     * Creates the temporary file.
      *
-     * @param home data directory that the caller owns.
-     * @return the intake, to be closed by the caller.
-     * @throws SnapshotException if no file can be made.
+     * @param home the data directory, which the caller must have locked.
+     * @return the receiver, to be closed by the caller.
+     * @throws SnapshotException if the file cannot be created.
      */
     public static SnapshotIntake begin(final Path home) {
         final SnapshotStore store = new SnapshotStore(home);
@@ -60,16 +60,15 @@ public final class SnapshotIntake implements AutoCloseable {
         }
     }
 
-    /** What has arrived, bytes. */
+    /** Returns the number of bytes received. */
     public long length() {
         return length;
     }
 
     /**
-     * Appends a piece.
+     * Appends bytes to the snapshot.
      *
-     * @param count of its bytes.
-     * @throws SnapshotException if it cannot be written.
+     * @throws SnapshotException if they cannot be written.
      */
     public void add(final DirectBuffer source, final int offset, final int count) {
         try {
@@ -88,11 +87,11 @@ public final class SnapshotIntake implements AutoCloseable {
     }
 
     /**
-     * Puts what has arrived in place of an engine's state.
+     * Replaces an engine's state with the received snapshot.
      *
-     * @param position  that it must have then.
-     * @param stateHash that it must have then.
-     * @throws SnapshotException if it is not what was promised; the engine must be closed then.
+     * @param position the expected log position.
+     * @param stateHash the expected state hash.
+     * @throws SnapshotException if the snapshot is invalid or does not match; the engine must then be closed.
      */
     public void load(final Engine engine, final long position, final long stateHash) {
         final long hash;
@@ -106,7 +105,7 @@ public final class SnapshotIntake implements AutoCloseable {
             try {
                 final UnsafeBuffer snapshot = new UnsafeBuffer(mapped);
                 engine.load(snapshot, 0, snapshot.capacity());
-                // Of what was loaded, not of the engine: with lower limits than before its rows stand elsewhere.
+                // Use the snapshot's hash rather than the engine's, whose rows move if the limits were lowered.
                 hash = SnapshotCheck.stateHash(snapshot, 0);
             } finally {
                 BufferUtil.free(mapped);

@@ -12,19 +12,18 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Makes snapshots from the log: the newest one, and the journal behind it, applied to an engine of its own. The server's loop is
- * not stopped for a moment, and any process may do it, beside a running server too. It costs the memory of a second engine
- * while it works, and as much of another core as the commands since the last snapshot take to be replayed.
+ * Creates a snapshot by replaying the journal onto the newest existing one, in a separate engine. The server's main
+ * loop is never paused, and any process can do this, even while a server runs. It costs the memory of a second engine,
+ * and the CPU time to replay the commands since the last snapshot.
  *
- * <p>A snapshot is never ahead of the journal on the disk: what was read is forced before the snapshot is published, whatever
- * the server's sync level.
+ * <p>A snapshot is never ahead of the durable journal: the journal is flushed before the snapshot is published,
+ * whatever the server's sync level.
  */
 public final class SnapshotMaker {
     private final Path home;
     private final SnapshotStore store;
     private final Supplier<SnapshotStore.Restored> start;
 
-    /** Looks at nothing yet. */
     public SnapshotMaker(final Path home, final Limits limits) {
         this(home, limits, new SnapshotStore(home));
     }
@@ -33,7 +32,7 @@ public final class SnapshotMaker {
         this(home, store, () -> store.restore(limits));
     }
 
-    /** Asks for the state to begin with each time that it begins. */
+    /** Creates a maker that gets the initial state for each attempt from a supplier. */
     SnapshotMaker(final Path home, final SnapshotStore store, final Supplier<SnapshotStore.Restored> start) {
         this.home = home;
         this.store = store;
@@ -41,24 +40,23 @@ public final class SnapshotMaker {
     }
 
     /**
-     * What was made.
+     * The result of creating a snapshot.
      *
-     * @param replayed entries that were applied for it.
-     * @param warnings about older snapshots that could not be used.
+     * @param replayed the number of journal entries applied.
+     * @param warnings one for each existing snapshot that could not be used.
      */
     public record Made(SnapshotFile file, long stateHash, long replayed, List<String> warnings) {
-        /** Keeps what is given. */
         public Made {
             warnings = List.copyOf(warnings);
         }
     }
 
     /**
-     * Publishes the state at the end of the journal, as it is now. Where a server meanwhile lets go of the journal that this
-     * was about to read, it has made a newer snapshot before: the work begins again from there.
+     * Publishes a snapshot of the state at the current end of the journal. If a server deletes the needed journal files
+     * meanwhile, it has written a newer snapshot, and the replay restarts from that.
      *
-     * @param progress told now and then; what it throws ends the work, and nothing is published.
-     * @throws SnapshotException                          if it cannot be written.
+     * @param progress called periodically; if it throws, nothing is published.
+     * @throws SnapshotException if the snapshot cannot be written.
      * @throws io.stowage.server.journal.JournalException if the journal is damaged or cannot be read.
      */
     public Made make(final ReplayProgress progress) {

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a snapshot whenever the log has grown by so much, on a thread of its own, and afterwards lets go of old snapshots and
- * of the journal that none of those that stay needs. A failure is reported and tried again when the log has grown as much again; but not
- * one to force the journal, which is final.
+ * Takes a snapshot on its own thread whenever the log has grown by the snapshot interval, and then deletes the
+ * snapshots and journal files that retention no longer needs. A failure is reported and retried after another interval,
+ * except for a failed flush of the journal, which is fatal.
  */
 public final class SnapshotSchedule implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(SnapshotSchedule.class);
@@ -57,13 +57,13 @@ public final class SnapshotSchedule implements AutoCloseable {
     }
 
     /**
-     * Starts the thread.
+     * Starts the schedule.
      *
-     * @param position      of the log, readable from any thread.
+     * @param position supplies the log position, and must be thread-safe.
      * @param isWantedEarly whether a snapshot is needed now, to reclaim disk space.
-     * @param journalFailed told, on the thread of the schedule, that the journal could not be forced: then nobody knows what of it is on the disk, and there are no
-     *     snapshots any more.
-     * @return the schedule, to be closed before the directory is given back.
+     * @param journalFailed called on the schedule's thread if the journal cannot be flushed; its content on disk is
+     *     then unknown, and snapshots stop.
+     * @return the schedule, to be closed before the directory is unlocked.
      */
     public static SnapshotSchedule start(
             final Path home,
@@ -138,8 +138,8 @@ public final class SnapshotSchedule implements AutoCloseable {
         } catch (final JournalFailedException e) {
             throw e;
         } catch (final RuntimeException | Error e) {
-            // A second engine may not find the memory, a mapped file may not find its page: the server goes on without
-            // a snapshot.
+            // The second engine may run out of memory, or a mapped page may be unreadable. The server continues without
+            // this snapshot.
             LOGGER.error("no snapshot was made: {}; retrying later", String.valueOf(e));
             errors.onError(e);
             return;
@@ -167,7 +167,7 @@ public final class SnapshotSchedule implements AutoCloseable {
         }
     }
 
-    /** Gives a snapshot at hand up, and waits for the thread. */
+    /** Abandons any snapshot in progress, and waits for the thread to end. */
     @Override
     public void close() {
         task.close(CLOSE_TIMEOUT_MS);

@@ -1,15 +1,16 @@
 package io.stowage.server.snapshot;
 
 /**
- * How often the state is saved, and what is kept.
+ * The snapshot interval, and the retention of snapshots and journal.
  *
- * @param intervalBytes    of log from one snapshot to the next; 0: none is made by itself.
- * @param keep             newest snapshots that stay, at least 1.
- * @param journalKeepBytes of log that stay although snapshots cover them; {@link Long#MAX_VALUE}: all.
- * @param journalKeepMs    of log that stay although snapshots cover them, milliseconds; 0: age keeps nothing.
+ * @param intervalBytes the log growth between snapshots; 0 disables automatic snapshots.
+ * @param keep the number of snapshots to retain, at least 1.
+ * @param journalKeepBytes the amount of journal to retain even if snapshots cover it; {@link Long#MAX_VALUE} retains
+ *     all.
+ * @param journalKeepMs the period of journal to retain even if snapshots cover it; 0 retains by size only.
  */
 public record SnapshotSettings(long intervalBytes, int keep, long journalKeepBytes, long journalKeepMs) {
-    /** Checks what is given. */
+    /** Validates the values. */
     public SnapshotSettings {
         if (intervalBytes < 0 || keep < 1 || journalKeepBytes < 0 || journalKeepMs < 0) {
             throw new IllegalArgumentException(
@@ -19,7 +20,7 @@ public record SnapshotSettings(long intervalBytes, int keep, long journalKeepByt
         }
     }
 
-    /** Whether the server makes snapshots by itself: false if the interval is 0. */
+    /** Returns whether automatic snapshots are enabled. */
     public boolean isOn() {
         return intervalBytes > 0;
     }

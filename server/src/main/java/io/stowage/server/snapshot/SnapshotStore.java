@@ -28,16 +28,17 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots of a data directory.
+ * Manages the snapshot files in a data directory's {@code snapshots} subdirectory.
  *
  * <pre>
- *   DIR/snapshots/snapshot-0000000000012345678.bin        the state after the entry at that position
- *   DIR/snapshots/snapshot-0000000000012345678.bin-PID.tmp   being written; what a dead process left is deleted
- *   DIR/snapshots/limits-changed-0000000000012345678         empty; what the log says before was decided by other limits
+ *   snapshot-0000000000012345678.bin           the state after the entry at that position
+ *   snapshot-0000000000012345678.bin-PID.tmp   being written; deleted if its process has died
+ *   limits-changed-0000000000012345678         empty; the log before that position was applied with other limits
  * </pre>
  *
- * The format of a file is the engine's: header, tables, a hash over each, and the state hash. Several processes may publish
- * and read at the same time, for a file appears by a rename and is never changed. Each store is used by one thread at a time.
+ * <p>The engine defines the file format: a header, the tables with a hash each, and the state hash. Several processes
+ * may publish and read concurrently, because a file appears by an atomic rename and never changes. An instance is not
+ * thread-safe.
  */
 public final class SnapshotStore {
     private static final String DIRECTORY = "snapshots";
@@ -48,30 +49,29 @@ public final class SnapshotStore {
     private final Path directory;
     private final Path home;
 
-    /** Files whose bytes were checked; they never change. */
+    /** The files that have been verified, which stays true because they never change. */
     private final Set<Path> good = new HashSet<>();
 
-    /** Looks at nothing yet. */
+    /** Creates the store for a data directory, without accessing it. */
     public SnapshotStore(final Path home) {
         this.home = home;
         this.directory = home.resolve(DIRECTORY);
     }
 
     /**
-     * An engine to go on from.
+     * The result of loading a snapshot.
      *
-     * @param engine   with the state of a snapshot, or fresh; to be closed by the caller.
+     * @param engine an engine with the snapshot's state, or an empty one; to be closed by the caller.
      * @param warnings one for each newer snapshot that could not be used.
      */
     public record Restored(Engine engine, List<String> warnings) {
-        /** Keeps what is given. */
         public Restored {
             warnings = List.copyOf(warnings);
         }
     }
 
     /**
-     * All snapshots, the newest first.
+     * Returns all snapshots, newest first.
      *
      * @throws SnapshotException if the directory cannot be read.
      */
@@ -94,27 +94,27 @@ public final class SnapshotStore {
         return found;
     }
 
-    /** A server may remove an old snapshot while somebody else looks at its directory. */
+    /** Adds a snapshot to the list, unless a running server has deleted it since the directory was read. */
     private static void addIfThere(final List<SnapshotFile> found, final Path file, final long position)
             throws IOException {
         try {
             found.add(new SnapshotFile(file, position, Files.size(file)));
         } catch (final NoSuchFileException removed) {
-            // Not there any more, and so none of those that are.
+            // Deleted meanwhile, so leave it out.
         }
     }
 
-    /** Position up to which the journal was forced for a snapshot: that of the newest; 0 if there is none. */
+    /** Returns the position of the newest snapshot, up to which the journal has been flushed, or 0 if there is none. */
     public long newestPosition() {
         final List<SnapshotFile> all = list();
         return all.isEmpty() ? 0 : all.getFirst().position();
     }
 
     /**
-     * Notes that the limits change here: by the new ones the log before would give another state, and so nothing goes on from one before any
-     * more. There has to be a snapshot of this position.
+     * Records that the limits change at a position, at which a snapshot must exist. Recovery then refuses earlier
+     * snapshots, because replaying the earlier log with the new limits would give a different state.
      *
-     * @throws SnapshotException if it cannot be written.
+     * @throws SnapshotException if the marker cannot be written.
      */
     public void changeLimits(final long position) {
         try {
@@ -132,9 +132,8 @@ public final class SnapshotStore {
     }
 
     /**
-     * Where the history begins that the limits of now have decided.
+     * Returns the log position from which the current limits apply, or 0 if they have never changed.
      *
-     * @return position of the log; 0 if they never changed.
      * @throws SnapshotException if the directory cannot be read.
      */
     public long limitsSince() {
@@ -154,21 +153,20 @@ public final class SnapshotStore {
     }
 
     /**
-     * Loads the newest snapshot that is good.
+     * Loads the newest valid snapshot, or returns an empty engine at position 0 if there is none.
      *
-     * @return the engine: fresh, at position 0, where there is no good one.
-     * @throws SnapshotException if a good one holds more than the limits allow: the journal would give another state by these.
+     * @throws SnapshotException if a valid snapshot exceeds the limits, so that a replay would give a different state.
      */
     public Restored restore(final Limits limits) {
         return restore(limits, Long.MAX_VALUE, Long.MAX_VALUE);
     }
 
     /**
-     * Loads the newest snapshot that is good and not beyond a point of the log.
+     * Loads the newest valid snapshot at or before a log position and time, or returns an empty engine at position 0 if
+     * there is none.
      *
-     * @param mostTimestampMs time of the log that it may have, milliseconds since 1970.
-     * @return the engine: fresh, at position 0, where there is no good one.
-     * @throws SnapshotException if a good one holds more than the limits allow: the journal would give another state by these.
+     * @param mostTimestampMs the latest acceptable log time, in epoch milliseconds.
+     * @throws SnapshotException if a valid snapshot exceeds the limits, so that a replay would give a different state.
      */
     public Restored restore(final Limits limits, final long mostPosition, final long mostTimestampMs) {
         final List<String> warnings = new ArrayList<>();
@@ -194,7 +192,7 @@ public final class SnapshotStore {
                     }
                     return new Restored(engine, warnings);
                 }
-                // A server may have let go of it since it was listed; that is no damage.
+                // A server may have deleted it since it was listed, which is not damage.
                 if (fault != null && Files.exists(file.path())) {
                     warnings.add(file.path() + " is skipped: " + fault);
                 }
@@ -204,7 +202,10 @@ public final class SnapshotStore {
         return new Restored(new Engine(limits), warnings);
     }
 
-    /** Whoever looks back to before the change gets what there is. */
+    /**
+     * Throws if a replay from the position would cross the last change of limits. Requests for a position before that
+     * change, or for a point in time, are allowed.
+     */
     private void requireDecidedByThese(
             final long position, final long mostPosition, final long mostTimestampMs, final List<String> warnings) {
         final long since = limitsSince();
@@ -216,7 +217,7 @@ public final class SnapshotStore {
         }
     }
 
-    /** Loads a file into a fresh engine; says what is wrong with it, or null. */
+    /** Loads a snapshot into an empty engine. Returns a description of the file's fault, or null on success. */
     private static @Nullable String load(final SnapshotFile file, final Engine engine) {
         try {
             return read(file, (buffer, length) -> {
@@ -239,17 +240,17 @@ public final class SnapshotStore {
     }
 
     /**
-     * What a look at every byte of a snapshot found.
+     * The result of verifying a snapshot.
      *
-     * @param fault     what is wrong with it, or null.
-     * @param stateHash of the state that it holds; 0 where something is wrong.
+     * @param fault what is wrong with it, or null.
+     * @param stateHash the hash of its state, or 0 if it has a fault.
      */
     public record Checked(SnapshotFile file, @Nullable String fault, long stateHash) {}
 
     /**
-     * Looks at every byte of all snapshots.
+     * Verifies the full content of all snapshots.
      *
-     * @return what was found, the newest first; nothing of those that were removed meanwhile.
+     * @return the results, newest first, omitting files that were deleted meanwhile.
      * @throws SnapshotException if the directory cannot be read.
      */
     public List<Checked> check() {
@@ -288,7 +289,7 @@ public final class SnapshotStore {
         }
     }
 
-    /** Looks at the bytes of a file; says what is wrong with it, or null. */
+    /** Examines a snapshot's bytes, and returns a description of its fault, or null. */
     private interface Look {
         @Nullable
         String at(UnsafeBuffer buffer, int length);
@@ -306,7 +307,7 @@ public final class SnapshotStore {
             try {
                 return look.at(new UnsafeBuffer(mapped), mapped.capacity());
             } catch (final InternalError e) {
-                // So the virtual machine tells of a page that cannot be read.
+                // The JVM throws this when a mapped page cannot be read.
                 throw new IOException("it cannot be read from the disk (" + e.getMessage() + ")", e);
             } finally {
                 BufferUtil.free(mapped);
@@ -315,30 +316,29 @@ public final class SnapshotStore {
     }
 
     /**
-     * Publishes the state of an engine.
+     * Atomically writes an engine's state as a snapshot of this directory.
      *
-     * @param engine that nobody changes meanwhile; the journal up to its position must be on the disk.
-     * @throws SnapshotException if it cannot be written; nothing is left of it then.
+     * @param engine an engine that does not change meanwhile; the journal must be flushed up to its position.
+     * @throws SnapshotException if the file cannot be written; no partial file remains.
      */
     public SnapshotFile publish(final Engine engine) {
         return publish(engine, file(engine.position()));
     }
 
-    /** The file of a snapshot, there or not. */
+    /** Returns the path of the snapshot at a position, which may not exist. */
     public Path file(final long position) {
         return directory.resolve(String.format(Locale.ROOT, "snapshot-%019d.bin", position));
     }
 
-    /** The file of a snapshot of this process that has no position yet. */
+    /** Returns this process's temporary path for a snapshot whose position is not known yet. */
     Path unfinished() {
         return SnapshotWriter.unfinished(directory.resolve("snapshot.bin"));
     }
 
     /**
-     * Writes the state of an engine into any file.
+     * Atomically writes an engine's state to the given file, replacing any existing one.
      *
-     * @param target file; replaced if it is there.
-     * @throws SnapshotException if it cannot be written; nothing is left of it then.
+     * @throws SnapshotException if the file cannot be written; no partial file remains.
      */
     public static SnapshotFile publish(final Engine engine, final Path target) {
         try {
@@ -351,11 +351,13 @@ public final class SnapshotStore {
     }
 
     /**
-     * Deletes all that are older than the newest good snapshots, and what dead processes left unfinished. A damaged one counts
-     * for nothing: each file is read once to tell, and stays, if it is newer than the oldest that is kept, for people to look at.
+     * Keeps the given number of newest valid snapshots, and deletes older ones and the temporary files of dead
+     * processes. Each file is verified once. A damaged one does not count, but stays for inspection if it is newer than
+     * the oldest one kept.
      *
-     * @return position that all good ones are at or above: the journal before it is needed by none; 0 if there are fewer.
-     * @throws SnapshotException if one cannot be deleted.
+     * @return the position of the oldest snapshot kept, before which the journal is not needed; 0 if there are fewer
+     *     valid snapshots than requested.
+     * @throws SnapshotException if a file cannot be deleted.
      */
     public long prune(final int keep) {
         long oldest = 0;
@@ -377,9 +379,9 @@ public final class SnapshotStore {
     }
 
     /**
-     * Puts the snapshots of states beyond a position out of the way, into a folder beside the others, where nobody looks for them.
+     * Moves the snapshots after a position into a sibling directory, so that they are no longer used.
      *
-     * @return where they lie now; null if there is none.
+     * @return that directory, or null if there were no such snapshots.
      * @throws SnapshotException if one cannot be moved.
      */
     public @Nullable Path setAsideBeyond(final long position) {
@@ -403,10 +405,10 @@ public final class SnapshotStore {
     }
 
     /**
-     * Deletes what dead processes left unfinished. To be called by a server that starts, before it makes snapshots: a file that names its own
-     * process is then of an older one with the same number, as it is always in a container.
+     * Deletes the temporary files of dead processes. Call at startup, before taking any snapshot: a file with this
+     * process's ID is also deleted, because PIDs repeat, especially in containers.
      *
-     * @throws SnapshotException if one cannot be deleted.
+     * @throws SnapshotException if a file cannot be deleted.
      */
     public void deleteUnfinished() {
         try {

@@ -12,11 +12,11 @@ import java.nio.file.StandardOpenOption;
 import org.agrona.DirectBuffer;
 
 /**
- * Writes the state of an engine into a file that is there whole or not at all: under another name, forced to the disk, then
- * renamed, and the directory forced.
+ * Writes an engine's state to a file atomically: it writes and flushes a temporary file, renames it, and flushes the
+ * directory.
  */
 final class SnapshotWriter {
-    /** Ends the name of a file that is being written. */
+    /** The name suffix of a temporary file. */
     static final String UNFINISHED = ".tmp";
 
     private static final int PIECE_LENGTH = 1 << 20;
@@ -24,11 +24,11 @@ final class SnapshotWriter {
     private SnapshotWriter() {}
 
     /**
-     * Writes and publishes.
+     * Writes a snapshot file.
      *
-     * @param target of the rename; replaced if it is there.
-     * @return length of the file, bytes.
-     * @throws IOException if the file cannot be written; nothing is left of it then.
+     * @param target the file, which is replaced if it exists.
+     * @return the file's length in bytes.
+     * @throws IOException if the file cannot be written; no partial file remains.
      */
     static long write(final Engine engine, final Path target) throws IOException {
         final Path unfinished = unfinished(target);
@@ -46,7 +46,7 @@ final class SnapshotWriter {
         }
     }
 
-    /** The name of a file until it is published. */
+    /** Returns the temporary path under which this process writes a target file. */
     static Path unfinished(final Path target) {
         return target.resolveSibling(
                 target.getFileName() + "-" + ProcessHandle.current().pid() + UNFINISHED);

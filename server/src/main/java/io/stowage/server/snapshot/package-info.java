@@ -1,6 +1,6 @@
 /**
- * Snapshots of the state beside the journal: made from the log, published at once or not at all, and the start from the newest
- * good one.
+ * Snapshots of the engine's state. They are created from the journal and published atomically, and startup loads the
+ * newest valid one.
  */
 @NullMarked
 package io.stowage.server.snapshot;

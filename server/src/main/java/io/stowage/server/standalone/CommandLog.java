@@ -17,8 +17,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Log, then apply, then answer: writes a batch into the journal, and only then gives it to the engine. Belongs to the server's
- * thread.
+ * Writes each batch to the journal and only then applies it to the engine, so that no reply precedes its journal entry.
+ * Confined to the server thread.
  */
 final class CommandLog implements JournalState, RequestBatch.Handler {
     private final JournalAppender appender;
@@ -47,7 +47,10 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
         checkSpace();
     }
 
-    /** Writes and applies the batch that was begun at a time, sends its replies, and clears it. */
+    /**
+     * Journals and applies a batch, sends its replies and clears it. {@code beganNs} is when the batch started to fill.
+     * Returns the number of requests.
+     */
     int process(final RequestBatch batch, final ReplySink replies, final long beganNs) {
         final int requests = batch.requestCount();
         if (requests == 0) {
@@ -64,18 +67,21 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
         return requests;
     }
 
-    /** From level 2 of the rules on the log's time follows a clock that is set back; before, it would count as silence of all chunks. */
+    /**
+     * Updates the batch's timestamp. From feature level 2, log time follows a clock that is set back; at level 1, such
+     * a step would make all chunks appear unresponsive.
+     */
     void readClock(final RequestBatch batch) {
         batch.readClock(engine.level() >= RulesLevel.V0_2);
     }
 
-    /** Nobody waits: what the next command is likely to need may be done ahead. */
+    /** Uses an idle cycle to prefetch journal memory and precompute the next placement. */
     void prepareNext() {
         appender.prefetch();
         engine.speculate();
     }
 
-    /** Other threads of this process may read the state between two batches. */
+    /** Runs the pending state queries of other threads. Call between batches. */
     int answer(final StateQueries queries) {
         return queries.answer(engine);
     }
@@ -85,7 +91,7 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
         timestampMs = batch.timestampMs();
         position = engine.position();
         batch.forEach(this);
-        // What was applied is what is in the journal, to the byte.
+        // The engine must have applied exactly what is in the journal.
         if (position != appender.position()) {
             throw new IllegalStateException("the state is at position " + position + " but the journal at "
                     + appender.position() + "; restart the server to replay the journal");
@@ -103,7 +109,10 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
         engine.onQuery(sessionId, buffer, offset, length, sink);
     }
 
-    /** Asks the file system for its free space; cheap enough for every second, too dear for every batch. */
+    /**
+     * Measures the disk's free space and returns whether the journal has enough. Cheap enough to call every second, but
+     * not for every batch.
+     */
     boolean checkSpace() {
         disk.tell(appender.checkSpace(), appender.freeBytes());
         return appender.hasSpace();

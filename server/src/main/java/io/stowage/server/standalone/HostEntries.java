@@ -6,8 +6,8 @@ import io.stowage.server.ingress.RequestBatch;
 import org.agrona.collections.LongArrayList;
 
 /**
- * What the standalone host itself writes into the log: its start, the passing of time, ended sessions. They wait here until a
- * batch has room and the disk has space. Belongs to the server's thread.
+ * Adds the standalone server's own log entries to batches: cluster start, ticks and closed sessions. Ticks and closed
+ * sessions are queued until both a batch and the disk have space. Confined to the server thread.
  */
 final class HostEntries {
     private final HostEntryFrames frames = new HostEntryFrames();
@@ -47,7 +47,10 @@ final class HostEntries {
         return !tickDue && closedSessions.isEmpty();
     }
 
-    /** Moves what waits into the batch, as far as it has room. Who was heard is told before time passes, so that nobody is taken for silent. */
+    /**
+     * Moves as many queued entries into the batch as fit. The list of chunks that sent a keepalive precedes the tick,
+     * so that the tick does not mark them unresponsive.
+     */
     void drainTo(final RequestBatch batch, final QuietRequests quiet) {
         int drained = 0;
         while (drained < closedSessions.size()) {

@@ -30,15 +30,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The newest snapshot loaded, the journal behind it replayed, and the log ready to go on. A new directory gets its {@code ClusterStart}; every
- * start ends the sessions of the run before.
+ * A standalone server's state after it has loaded the newest snapshot and replayed the rest of the journal. Recovery
+ * writes {@code ClusterStart} to a new directory, and always closes the sessions of the previous run.
  *
- * @param engine    with the state of the journal; to be closed.
- * @param log       for what comes next.
- * @param batch     that the loop fills.
- * @param entries   what the host itself has to write next.
- * @param meter     times the batches of the log.
- * @param clusterId of the directory.
+ * @param engine the recovered engine, to be closed by the caller.
+ * @param log journals and applies new commands.
+ * @param batch the batch that the main loop fills.
+ * @param entries the server's own pending log entries.
+ * @param meter measures the batches.
+ * @param clusterId the cluster that the directory belongs to.
  */
 record RecoveredState(
         Engine engine, CommandLog log, RequestBatch batch, HostEntries entries, LoopMeter meter, UUID clusterId) {
@@ -104,7 +104,8 @@ record RecoveredState(
             entries.addAllSessionsClosed(batch);
             log.process(batch, ReplySink.NONE, ctx.nanoClock().nanoTime());
             if (ctx.journal().syncLevel() == SyncLevel.PROCESS) {
-                // The mark must not get ahead of the cluster's identity and the raised chunk ids.
+                // Flush first: the mark file must not be updated before the cluster ID and the raised chunk IDs are
+                // durable.
                 JournalDurability.force(ctx.directory(), journal.recovery().position());
             }
             journal.lock().cluster(high, low);
@@ -125,8 +126,8 @@ record RecoveredState(
     }
 
     /**
-     * What was refused or granted under other limits must not be decided anew: the state is saved by these before the new ones count. Gives back
-     * the position up to which the old ones do; 0 where nothing changes.
+     * If the limits have changed, takes a snapshot using the old ones, because a replay with the new ones could grant
+     * or refuse different commands. Returns the position up to which the old limits apply, or 0 if they are unchanged.
      */
     private static long settleOldLimits(final StandaloneServer.Context ctx, final Journal journal) {
         final Limits before = LimitsFile.read(ctx.directory());
@@ -185,7 +186,10 @@ record RecoveredState(
         return NewChunkIds.first(engine, ctx.epochClock().time(), ctx.sessions().random());
     }
 
-    /** Rules that are held take back only ids below the first new one, so there each start has to begin above the one before. */
+    /**
+     * Returns the first chunk ID for a restart from an empty state. A held feature level accepts returning chunks only
+     * with IDs below this one, so there it must increase with each restart and cannot be random.
+     */
     private static long firstChunkAfresh(final StandaloneServer.Context ctx, final Engine engine) {
         return ctx.upgradePolicy() == UpgradePolicy.HOLD
                 ? NewChunkIds.byClock(ctx.epochClock().time())
@@ -200,7 +204,7 @@ record RecoveredState(
         return wanted != null ? wanted : newCluster(ctx);
     }
 
-    /** A random UUID, version 4, from the configured source. */
+    /** Returns a version 4 UUID from the configured random source. */
     private static UUID newCluster(final StandaloneServer.Context ctx) {
         final long high = (ctx.sessions().random().nextLong() & ~0xF000L) | 0x4000L;
         final long low = (ctx.sessions().random().nextLong() & ~(3L << 62)) | (1L << 63);

@@ -15,7 +15,7 @@ import io.stowage.server.session.SessionTable;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Carries the engine's replies and events to the sessions that they concern. Belongs to the server's thread. */
+/** Routes the engine's replies and events to client sessions. Confined to the server thread. */
 final class ReplyPublisher implements ReplySink {
     private final SessionTable table;
     private final SessionSupervisor supervisor;
@@ -31,7 +31,7 @@ final class ReplyPublisher implements ReplySink {
         this.datagrams = datagrams;
     }
 
-    /** Replies and events handed to sessions since the start. */
+    /** Returns the number of replies and events passed to sessions since the start. */
     long sentCount() {
         return sentCount;
     }
@@ -59,7 +59,8 @@ final class ReplyPublisher implements ReplySink {
         if (datagrams != null && role == Role.CHUNK) {
             datagrams.event(id, buffer, offset, length);
         }
-        // Backwards: a session that is closed on the way is replaced by the last one, which was told already.
+        // Iterate backwards: a session that closes during the send is replaced by the last one, which already has the
+        // event.
         for (int i = table.size() - 1; i >= 0; i--) {
             final Session session = table.at(i);
             if (SessionTable.concerns(session, role, id)) {

@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one loop: takes what has arrived, writes it into the journal, applies it, answers. A failure between journal and engine
- * ends it, because going on would serve a state that the log does not have; a restart replays the log.
+ * The standalone server's main loop: it receives requests, journals them, applies them and replies. A failure to
+ * journal or apply ends the loop, because the state might no longer match the journal; a restart replays the journal.
  */
 final class ServerAgent implements Agent {
     private static final Logger LOGGER = LoggerFactory.getLogger(ServerAgent.class);
@@ -41,18 +41,21 @@ final class ServerAgent implements Agent {
     private static final long SPACE_CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /**
-     * Between two looks of the Aeron client's conductor, of the driver where it has no thread of its own, and at the time of the log: what
-     * these look after takes milliseconds, or is a limit that lies megabytes ahead, while a turn of the loop takes less than a microsecond.
+     * The interval for invoking the Aeron client's conductor and a threadless driver, and for reading the log's clock.
+     * Their deadlines are milliseconds or megabytes away, while a duty cycle takes less than a microsecond.
      */
     private static final long CONDUCTOR_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(10);
 
-    /** Between two times that the counters are written: they are read by people, and by programs once a second. */
+    /** The interval for publishing counters. Their readers poll at most once a second. */
     private static final long PUBLISH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** Where a subscription's frames go. */
+    /** A subscription, and the adapter that handles its frames. */
     record Ingress(Subscription subscription, RequestAdapter adapter) {}
 
-    /** Where requests come from, and where replies go. Without datagrams where no port is open for them. */
+    /**
+     * The components that receive requests and send replies. {@code datagrams} is null if the datagram listener is
+     * disabled.
+     */
     record Clients(
             List<Ingress> ingresses,
             @Nullable DatagramAdapter datagrams,
@@ -149,7 +152,7 @@ final class ServerAgent implements Agent {
             log.readClock(batch);
             workCount += log.answer(stateQueries);
             media.deserted(!supervisor.hasSessions());
-            nowNs = nanoClock.nanoTime(); // the batch begins here, and is not charged with that
+            nowNs = nanoClock.nanoTime(); // exclude the work above from the batch time
         }
         workCount += pollIngress();
         workCount += addHostEntries();
@@ -175,7 +178,7 @@ final class ServerAgent implements Agent {
         return NAME;
     }
 
-    /** Ends the sessions, and gives what was sent a moment to arrive. */
+    /** Closes the sessions, and waits briefly for pending messages to be delivered. */
     @Override
     public void onClose() {
         if (!aeron.isClosed()) {
@@ -190,22 +193,22 @@ final class ServerAgent implements Agent {
         ended = true;
     }
 
-    /** Changes ten times a second while the loop runs. May be called from any thread. */
+    /** Returns a value that changes ten times a second while the loop runs. Thread-safe. */
     long progress() {
         return lastSlowTickNs;
     }
 
-    /** Whether the loop is over. May be called from any thread. */
+    /** Returns whether the loop has stopped or failed. Thread-safe. */
     boolean hasEnded() {
         return ended || failure != null;
     }
 
-    /** Ends the loop within its next turns, for what went wrong beside it. May be called from any thread. */
+    /** Makes the loop stop at its next slow tick, because another component has failed. Thread-safe. */
     void end(final Throwable why) {
         fault = why;
     }
 
-    /** What ended the loop, or null. May be called from any thread. */
+    /** Returns the error that ended the loop, or null. Thread-safe. */
     @Nullable
     Throwable failure() {
         return failure;

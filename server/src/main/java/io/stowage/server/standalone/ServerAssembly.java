@@ -58,14 +58,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts a server together on a {@link Host}, in the order in which things may fail cheaply: port, directory, state, media driver, sessions,
- * thread. Its entries come from its own loop, and it answers them all.
+ * Builds and starts a standalone server on a {@link Host}. Steps that can fail quickly come first: port, directory,
+ * state, media driver, sessions, thread.
  */
 public final class ServerAssembly implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ServerAssembly.class);
     private static final long EXTERNAL_DRIVER_CHECK_INTERVAL_MS = 2_000;
     private static final long RESOLVE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    /** The server's thread must not be interrupted: that would close the journal's file beneath it. */
+    /** Long enough to avoid interrupting the server thread, which would close the journal's file channel. */
     private static final int THREAD_CLOSE_TIMEOUT_MS = 60_000;
 
     private final StandaloneServer.Context ctx;
@@ -170,7 +170,8 @@ public final class ServerAssembly implements AutoCloseable {
             status.overflowCount(datagramDoor::overflowCount);
         }
         logStart(udp);
-        // Closed after the schedule, whose snapshot may be of the same position as the last, and so the same file.
+        // Runs after the snapshot schedule is closed: a scheduled snapshot at the final position would write the same
+        // file.
         host.keep(this::summarise);
         host.scheduleSnapshots(this::journalPosition, failure -> {
             journal.giveUp();
@@ -187,7 +188,10 @@ public final class ServerAssembly implements AutoCloseable {
         status.waitsFor(this::obstacle);
     }
 
-    /** A server does not start on a nearly full disk, so the journal files that a new snapshot would cover must go first. */
+    /**
+     * Takes a snapshot and deletes the journal files that it covers if the disk is nearly full, because the server
+     * would otherwise refuse to start.
+     */
     private void snapshotIfDiskIsFull() {
         final Limits limits = LimitsFile.read(ctx.directory());
         if (limits != null
@@ -217,7 +221,7 @@ public final class ServerAssembly implements AutoCloseable {
         return endpoint;
     }
 
-    /** Port on which chunks speak in datagrams; -1 where none is open. */
+    /** Returns the port of the datagram listener, or -1 if there is none. */
     public int datagramPort() {
         return datagramDoor == null ? StandaloneServer.Context.NO_DATAGRAMS : datagramDoor.port();
     }
@@ -266,7 +270,10 @@ public final class ServerAssembly implements AutoCloseable {
         }
     }
 
-    /** So that the next start has nothing to replay. Where it cannot be written, the journal has it all. */
+    /**
+     * Writes a final snapshot, so that the next start has nothing to replay. If it cannot be written, the journal still
+     * has all commands.
+     */
     private void saveLast(final Engine engine) {
         try {
             final SnapshotStore store = new SnapshotStore(ctx.directory());
@@ -308,7 +315,7 @@ public final class ServerAssembly implements AutoCloseable {
         }
     }
 
-    /** What the door for datagrams asks. */
+    /** Supplies a standalone server's session IDs and log position to the datagram listener. */
     private record Door(SessionTable table, ServerCounters counters, int maxCommandLength) implements DatagramHost {
         @Override
         public int member() {
@@ -331,7 +338,10 @@ public final class ServerAssembly implements AutoCloseable {
         }
     }
 
-    /** A port in use is no reason not to serve: chunks reach the server by their streams too. */
+    /**
+     * Opens the datagram listener, or logs a warning and returns null. A port in use is not fatal, because chunks can
+     * also connect through Aeron streams.
+     */
     private static @Nullable DatagramDoor openDoor(
             final StandaloneServer.Context ctx,
             final UdpEndpoint udp,

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts sessions, logs what ended them, and sees that the engine hears of it. Belongs to the server's thread. */
+/**
+ * Counts sessions, logs why they ended, and queues the log entry that notifies the engine of each end. Confined to the
+ * server thread.
+ */
 final class SessionRecorder implements SessionListener {
     private static final Logger LOGGER = LoggerFactory.getLogger(SessionRecorder.class);
 
@@ -69,7 +72,10 @@ final class SessionRecorder implements SessionListener {
         }
     }
 
-    /** A line a cause: a process that dies takes hundreds of sessions with it. */
+    /**
+     * Logs the sessions that ended since the last tick, in one line per reason, because a dying process may end
+     * hundreds.
+     */
     @Override
     public void onTick() {
         publish();
@@ -87,7 +93,10 @@ final class SessionRecorder implements SessionListener {
         }
     }
 
-    /** With what the door for datagrams has opened and refused, on a thread of its own. */
+    /**
+     * Updates the session counters, including the sessions that the datagram listener has opened or refused on its own
+     * thread.
+     */
     private void publish() {
         counters.set(ServerCounter.SESSIONS_OPEN, openCount + (datagrams == null ? 0 : datagrams.sessionCount()));
         counters.set(refusals);

@@ -25,7 +25,10 @@ record CertificateNames(List<String> hostNames, List<String> addresses) {
         }
     }
 
-    /** Whether a client that connects to this host name or address accepts the certificate. Needs no DNS. */
+    /**
+     * Returns whether a client that connects to this host name or address would accept the certificate. Does not use
+     * DNS.
+     */
     boolean include(final String host) {
         final InetAddress address = literal(host);
         if (address != null) {

@@ -31,17 +31,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the door shows and whom it trusts, as its files have it now. New files count for new connections; open ones stay. Any thread. */
+/**
+ * The TLS listener's certificate and trusted CAs, reloaded when their files change. A reload affects only new
+ * connections. Thread-safe.
+ */
 final class Certificates implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(Certificates.class);
     private static final String[] PROTOCOLS = {Framing.PROTOCOL, "http/1.1", "http/1.0"};
 
-    /** Tickets carry what resuming needs; the JDK would keep twenty thousand sessions beside them. */
+    /**
+     * The size of the TLS session cache. Resumption uses tickets, so the JDK's default of about 20,000 would waste
+     * memory.
+     */
     private static final int CACHED_SESSIONS = 64;
 
     private final TlsFiles files;
 
-    /** Where commands look for the CA. It is optional, and only its expiry matters here. */
+    /** The CA file that the command line uses by default. It is optional, and only its expiry matters here. */
     private final Path issuerFile;
 
     private final FileWatch watch;
@@ -50,7 +56,11 @@ final class Certificates implements AutoCloseable {
     private volatile @Nullable Instant caExpiry;
     private volatile CertificateNames names = new CertificateNames(List.of(), List.of());
 
-    /** @throws ServerException if the files cannot be used. */
+    /**
+     * Loads the TLS files and starts to watch them.
+     *
+     * @throws ServerException if they cannot be used.
+     */
     Certificates(final ListenerSettings ctx) {
         final String authorities = ctx.config().text(Key.TLS_CLIENT_CA).strip();
         files = new TlsFiles(
@@ -75,12 +85,15 @@ final class Certificates implements AutoCloseable {
         return ctx.directory().resolve(ctx.config().text(key).strip());
     }
 
-    /** When the first of the door's own certificates ends. */
+    /** Returns the earliest expiry in the listener's own certificate chain. */
     Instant expiry() {
         return expiry;
     }
 
-    /** The earliest expiry among the CAs for clients and the CA of the listener's certificate; null if none is known. */
+    /**
+     * Returns the earliest expiry among the client CAs and the CA of the listener's certificate, or null if none is
+     * known.
+     */
     @Nullable
     Instant caExpiry() {
         return caExpiry;
@@ -100,13 +113,13 @@ final class Certificates implements AutoCloseable {
         final SSLParameters parameters = engine.getSSLParameters();
         parameters.setProtocols(new String[] {TlsFiles.VERSION});
         parameters.setApplicationProtocols(PROTOCOLS);
-        // Without authorities of its own the door would believe all that the JVM does.
+        // Without configured CAs, client certificates would be checked against the JVM's whole trust store.
         parameters.setWantClientAuth(files.ca() != null);
         engine.setSSLParameters(parameters);
         return engine;
     }
 
-    /** The roles that the organisational units of a client's certificate name. */
+    /** Returns the roles named by the organisational units of the client's certificate. */
     static Set<Role> rolesOf(final SSLSession session) {
         final Set<Role> roles = EnumSet.noneOf(Role.class);
         try {
@@ -122,7 +135,7 @@ final class Certificates implements AutoCloseable {
         return roles;
     }
 
-    /** As the files of secrets are named. */
+    /** Returns the role, if any, that an organisational unit names. The names are those of the secret files. */
     private static Set<Role> roleOf(final String unit) {
         return switch (unit.strip().toLowerCase(Locale.ROOT).replaceAll("[ _]", "-")) {
             case "operator" -> Set.of(Role.OPERATOR);
@@ -146,7 +159,10 @@ final class Certificates implements AutoCloseable {
         return read;
     }
 
-    /** A bundle may hold a CA in several editions, of which one valid is enough. */
+    /**
+     * Returns the expiry of a certificate's CA. If the bundle has several versions of that CA, the latest expiry
+     * counts.
+     */
     private Optional<Instant> issuerExpiry(final X509Certificate issued) {
         try {
             return certificatesIn(issuerFile).stream()
@@ -163,7 +179,7 @@ final class Certificates implements AutoCloseable {
         return new TlsFiles(null, file, null).chain();
     }
 
-    @SuppressWarnings("JavaUtilDate") // A certificate tells no other.
+    @SuppressWarnings("JavaUtilDate") // X509Certificate offers only Date.
     private static Instant endOf(final X509Certificate certificate) {
         return certificate.getNotAfter().toInstant();
     }

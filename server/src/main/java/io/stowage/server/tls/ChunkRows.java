@@ -13,11 +13,14 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.MessageHandler;
 
-/** The sessions of chunks at the door: a row each, and the rings of datagrams to the loop and back. Belongs to the door's thread. */
+/**
+ * The chunk sessions of the TLS listener. Like datagram sessions, they reach the main loop through shared ring buffers,
+ * and need no Aeron stream. Confined to the listener thread.
+ */
 final class ChunkRows implements MessageHandler {
     private static final int AT_A_TIME = 256;
 
-    /** As in a datagram; the ring takes no frame of any length. */
+    /** The same limit as for a datagram, because the ring buffer cannot carry arbitrarily long frames. */
     private static final int MAX_FRAME_LENGTH = 64 << 10;
 
     private final DatagramLink link;
@@ -25,7 +28,10 @@ final class ChunkRows implements MessageHandler {
     private final int maxSessions;
     private final Long2ObjectHashMap<Row> byId = new Long2ObjectHashMap<>();
 
-    /** A leader opens its way into the log only when the first chunk comes. */
+    /**
+     * Sessions that wait until the host serves chunks. A leader opens its session to the log only when the first chunk
+     * connects.
+     */
     private final Deque<Row> waiting = new ArrayDeque<>();
 
     private final class Row implements DoorSession.Way {
@@ -60,7 +66,7 @@ final class ChunkRows implements MessageHandler {
         return byId.isEmpty() && waiting.isEmpty();
     }
 
-    /** Opens it with the next poll that can. */
+    /** Adds a session, which is opened by the next poll at which the host serves chunks. */
     DoorSession.Way add(final DoorSession session) {
         final Row row = new Row(session);
         waiting.add(row);
@@ -93,7 +99,7 @@ final class ChunkRows implements MessageHandler {
         session.connection.open(session, Math.min(host.maxCommandLength(), MAX_FRAME_LENGTH));
     }
 
-    /** The loop answers, or tells of an event. */
+    /** Sends a reply or event from the main loop to its sessions. */
     @Override
     public void onMessage(final int kind, final MutableDirectBuffer buffer, final int index, final int length) {
         final long to = buffer.getLong(index);

@@ -13,14 +13,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The places at the door. A connection is a stranger's until somebody has proved a role on it. Strangers have few places and little time,
- * and one that hangs gives way to a newcomer, so they cannot keep out whoever has a secret. Belongs to the door's thread.
+ * Tracks and limits the TLS listener's connections. Unauthenticated connections have lower limits and a timeout, and
+ * the oldest is evicted for a new one, so that they cannot lock out legitimate clients. Confined to the listener
+ * thread.
  */
 public final class Connections {
     static final int MAX_STRANGERS = 1_024;
     static final int MAX_STRANGERS_OF_ADDRESS = 128;
 
-    /** A handshake that is younger keeps its place: else, in a crowd, none would ever end. */
+    /** A connection younger than this is not evicted. Otherwise, no handshake would complete under heavy load. */
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final int maxConnections;
@@ -36,7 +37,7 @@ public final class Connections {
         return all.size();
     }
 
-    /** Null where there is no place. */
+    /** Registers a new connection as unauthenticated. Returns null if a limit is reached and none can be evicted. */
     @Nullable
     Caller enter(final Channel channel, final long nowNs) {
         final Caller caller = new Caller(this, channel, nowNs);
@@ -65,7 +66,7 @@ public final class Connections {
         }
     }
 
-    /** Closes the connections of strangers that were accepted before then. */
+    /** Closes the unauthenticated connections that were accepted before the given time. */
     void closeStrangers(final long beforeNs) {
         while (!strangers.isEmpty() && strangers.getFirst().acceptedNs() - beforeNs < 0) {
             close(strangers.getFirst());

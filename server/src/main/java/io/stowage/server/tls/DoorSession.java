@@ -4,11 +4,17 @@ import io.stowage.server.session.ClientClaim;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One stream of a connection, from its connect request to its end. Belongs to the door's thread. */
+/**
+ * A client session on one stream of a TLS connection, from its connect request to its end. Confined to the listener
+ * thread.
+ */
 final class DoorSession {
-    /** What carries its frames to the engine, and the answers back by {@link FrameConnection#send}. */
+    /** Carries a session's frames to the engine, and returns the replies through {@link FrameConnection#send}. */
     interface Way {
-        /** Whether the frame is dealt with; false: it has to be offered again, and nothing behind it before. */
+        /**
+         * Forwards a frame. Returns false under back pressure, in which case it must be offered again before any later
+         * frame.
+         */
         boolean offer(DirectBuffer buffer, int offset, int length);
 
         void close();
@@ -19,17 +25,17 @@ final class DoorSession {
     final long id;
     final ClientClaim claim;
 
-    /** It lasts only as long as the host has led since this time. */
+    /** When the session began. It is valid only while the host has been the leader continuously since then. */
     final long beganNs = System.nanoTime();
 
-    /** Of the challenge that it has to answer; null: none. */
+    /** The nonce of the outstanding challenge, or null. */
     byte @Nullable [] nonce;
 
-    /** Null until it has proved its role. */
+    /** Null until the session is authenticated. */
     @Nullable
     Way way;
 
-    /** Of its commands; 0 until it is open. */
+    /** The maximum command length, or 0 until the session is open. */
     int maxFrameLength;
 
     long heardNs;

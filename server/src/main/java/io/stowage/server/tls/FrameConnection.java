@@ -26,12 +26,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection that speaks in frames: cuts them out of its bytes, and gives each to the session of its stream. Only whole frames pass, so a
- * connection that is cut leaves no half of a command behind. While the host pushes back nothing more is read, and TCP tells the client.
- * An idle one holds no buffer. Belongs to the door's thread.
+ * A TLS connection that uses the binary protocol. It splits the byte stream into frames, and passes each to the session
+ * of its stream. Only complete frames pass, so a broken connection never delivers part of a command. Under back
+ * pressure from the host it stops reading, and TCP slows the client. An idle connection holds no buffer. Confined to
+ * the listener thread.
  */
 final class FrameConnection extends ChannelInboundHandlerAdapter {
-    /** Enough for a handshake: a stranger cannot make the door keep more. */
+    /**
+     * The frame limit before authentication. It is enough for a handshake, and bounds the memory that an
+     * unauthenticated client can use.
+     */
     static final int MAX_STRANGER_FRAME = 1 << 10;
 
     private static final int WRITE_LENGTH = 16 << 10;
@@ -132,7 +136,10 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         return start > 0 ? 1 : 0;
     }
 
-    /** A stranger has no queue for replies: a thousand of them would take a gigabyte. It is heard again when it has read. */
+    /**
+     * Returns whether another frame may be processed. An unauthenticated client must first read its replies, because
+     * reply queues for a thousand such clients would take a gigabyte.
+     */
     private boolean mayBeAnswered() {
         return isProved || channel.isWritable();
     }
@@ -154,7 +161,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         if (isStalled != isPushedBack) {
             isStalled = isPushedBack;
             channel.config().setAutoRead(!isPushedBack);
-            // Whoever was not listened to was not silent.
+            // Time during which reading was paused must not count towards a session's timeout.
             sessions.values().forEach(session -> session.heardNs = side.nowNs());
         }
         if (isStalled && mayBeAnswered()) {
@@ -162,7 +169,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** False where the frame has to wait. */
+    /** Handles a frame, or returns false if it must be retried later. */
     private boolean onFrame(final int stream, final int offset, final int length) {
         final int templateId = Engine.templateId(inView, offset, length);
         if (templateId == ConnectRequestDecoder.TEMPLATE_ID) {
@@ -174,7 +181,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         final DoorSession session = sessions.get(stream);
         final DoorSession.Way way = session == null ? null : session.way;
         if (session == null || way == null) {
-            // A client that is known may have sent it before it heard of its session's end.
+            // An authenticated client may have sent this before it learned that its session had ended.
             if ((session == null || !handshakes.onProof(session, inView, offset, length)) && !isProved) {
                 close(NO_SESSION);
             }
@@ -202,7 +209,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         return true;
     }
 
-    /** A session asks to be opened, in place of any that its stream has. */
+    /** Registers a session that is starting its handshake, and ends any earlier session on its stream. */
     void begin(final DoorSession session) {
         final DoorSession before = sessions.get(session.stream);
         if (before != null) {
@@ -213,12 +220,12 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         unprovedCount++;
     }
 
-    /** Sessions that are not open yet. */
+    /** Returns the number of sessions that are not open yet. */
     int unprovedCount() {
         return unprovedCount;
     }
 
-    /** Somebody has proved a role on this connection. */
+    /** Marks the connection as authenticated, once any of its sessions is. */
     void proved() {
         isProved = true;
         caller.admit();
@@ -231,11 +238,11 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         handshakes.tell(this, session, null);
     }
 
-    /** Refuses a session or closes it, and tells why. */
+    /** Refuses or closes a session, and sends the reason to the client. */
     void end(final DoorSession session, final Refusal why) {
         handshakes.tell(this, session, why);
         forget(session);
-        // Whoever goes on sending into it has not read this, and has to feel it.
+        // Close the connection with its last session, so that a client that only sends notices too.
         isClosing |= sessions.isEmpty() && session.isOpen();
     }
 
@@ -262,12 +269,12 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         askForAttention();
     }
 
-    /** Whether the client has taken enough of what it was sent. */
+    /** Returns whether the client has read enough of the output for more to be sent. */
     boolean isWritable() {
         return channel.isWritable();
     }
 
-    /** Sends a frame by the end of this turn, in one record with its neighbours. */
+    /** Buffers a frame, to be sent by the end of this duty cycle, so that several frames share a TLS record. */
     void send(final int stream, final DirectBuffer frame, final int offset, final int length) {
         if (isClosing) {
             return;
@@ -293,7 +300,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
             final var _ = channel.write(buffer, channel.voidPromise());
             isUnflushed = true;
         }
-        // One reply of the greatest length always fits.
+        // Close a slow client's connection, but always allow for one reply of the maximum length.
         isClosing |=
                 channel.bytesBeforeWritable() > settings.replyQueueBytes() + settings.responseTermBufferLength() / 8;
     }
@@ -305,12 +312,16 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Offers again what was pushed back, sends what waits, and closes if that is due. */
+    /**
+     * Retries frames held by back pressure, flushes the output, and closes the connection if due. Returns the work
+     * count.
+     */
     int attend() {
         isAttended = false;
         final int work = (isStalled ? takeFrames() : 0) + (out == null ? 0 : 1);
         write();
-        // Netty's TLS queues an empty write for a flush of nothing, and a stalled connection comes here in every turn.
+        // Netty's TLS handler queues an empty write for each empty flush, and a stalled connection gets here in every
+        // duty cycle.
         if (isUnflushed) {
             isUnflushed = false;
             channel.flush();

@@ -16,9 +16,12 @@ import io.stowage.server.session.SessionEventFrame;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Request, challenge, proof and verdict over TLS. {@link Admission} judges; a certificate for the role stands in for the proof. */
+/**
+ * Runs the session handshakes of the binary protocol over TLS: request, challenge, proof and result. {@link Admission}
+ * decides, and a client certificate for the role replaces the proof.
+ */
 final class FrameHandshakes {
-    /** Of one connection at a time: the chunks of a large node. */
+    /** The limit on concurrent handshakes per connection, enough for the chunks of a large node. */
     static final int MAX_UNPROVED = 256;
 
     private static final Refusal TOO_MANY = new Refusal(
@@ -41,7 +44,7 @@ final class FrameHandshakes {
         this.admission = new Admission(host.clusterId(), settings);
     }
 
-    /** False where the frame is malformed. */
+    /** Handles a connect request. Returns false if it is malformed. */
     boolean onRequest(
             final FrameConnection connection,
             final int stream,
@@ -74,7 +77,7 @@ final class FrameHandshakes {
         return true;
     }
 
-    /** False where the frame is malformed, or answers no challenge. */
+    /** Handles a challenge response. Returns false if it is malformed or matches no outstanding challenge. */
     boolean onProof(final DoorSession session, final DirectBuffer buffer, final int offset, final int length) {
         final byte[] nonce = session.nonce;
         if (nonce == null || !answer.wrap(buffer, offset, length) || answer.sessionId() != session.id) {
@@ -109,10 +112,10 @@ final class FrameHandshakes {
     }
 
     /**
-     * Tells a session that it is open, refused or closed.
+     * Notifies the client that a session is open, refused or closed.
      *
-     * @param session null: all of the connection.
-     * @param why     null: it is open.
+     * @param session the session, or null for the whole connection.
+     * @param why the reason, or null if the session is open.
      */
     void tell(final FrameConnection connection, final @Nullable DoorSession session, final @Nullable Refusal why) {
         final SessionEventFrame event = new SessionEventFrame(

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** All connections that speak in frames, and their ways to the engine: what the door's thread has to look after beside the sockets. */
+/**
+ * Serves the TLS listener's binary-protocol connections: connects their sessions to the engine, and polls them on the
+ * listener thread.
+ */
 final class FrameSide {
     static final Refusal LEADS_NO_LONGER =
             new Refusal(ResultCode.NOT_LEADER, Reason.NONE, "this member is no longer the leader; reconnect");
@@ -47,22 +50,22 @@ final class FrameSide {
         all.remove(connection);
     }
 
-    /** Time of the last turn. */
+    /** Returns the time of the last poll. */
     long nowNs() {
         return nowNs;
     }
 
-    /** Whether the host may say something unasked. */
+    /** Returns whether there are sessions to which the host may send events. */
     boolean hasSessions() {
         return !relayed.isEmpty() || (chunks != null && !chunks.isEmpty());
     }
 
-    /** Whether somebody waits for the host, for whom a millisecond counts. */
+    /** Returns whether a relayed session is waiting for the host's reply, so that latency matters. */
     boolean isAwaiting() {
         return isAwaiting;
     }
 
-    /** Gives a session that has proved its role a way to the engine, which opens or ends it. */
+    /** Starts to connect an authenticated session to the engine. The result opens or ends the session. */
     void connect(final DoorSession session) {
         if (session.claim.role() == Role.CHUNK && chunks != null) {
             session.way = chunks.add(session);
@@ -77,7 +80,7 @@ final class FrameSide {
         }
     }
 
-    /** Has a connection looked at in the next turn: it has something to send, or to offer again. */
+    /** Schedules a connection for the next poll, because it has output to send or frames to retry. */
     void attend(final FrameConnection connection) {
         attended.add(connection);
     }
@@ -111,7 +114,7 @@ final class FrameSide {
         return work;
     }
 
-    /** Looks at the time-outs. */
+    /** Checks the timeouts of all connections. */
     void tick() {
         List.copyOf(all).forEach(FrameConnection::tick);
     }

@@ -9,9 +9,9 @@ import io.stowage.server.http.HttpPipeline;
 import java.util.concurrent.Executor;
 
 /**
- * Sits in front of TLS, and decides what the end of a client's input means: HTTP still sends its response, any other connection is closed.
- * The end of the handshake, a request and the end of input can arrive together. So the decision waits for the handshake's tasks, which run
- * through this executor.
+ * Handles a client's half-close, ahead of the TLS handler: an HTTP connection still sends its response, and any other
+ * is closed. The end of the handshake, a request and the end of input can arrive together, so the decision waits for
+ * the handshake's tasks, which run through this executor.
  */
 final class HalfClose extends ChannelInboundHandlerAdapter implements Executor {
     private final Channel channel;
@@ -25,7 +25,10 @@ final class HalfClose extends ChannelInboundHandlerAdapter implements Executor {
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     }
 
-    /** On the listener's thread. A task queues its continuation there before it returns, so that runs before the decision. */
+    /**
+     * Runs a TLS handshake task on the handshake thread. Called on the listener thread, where the task queues its
+     * continuation before it returns, so the continuation runs before a half-close is handled.
+     */
     @Override
     public void execute(final Runnable task) {
         handshakes.execute(() -> {

@@ -17,11 +17,15 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's session of the SDK with this host, which the door holds for it. Frames pass unchanged, and so does back pressure: replies
- * that the connection does not take stay with the host, whose bounded queue ends the session as that of any slow client.
+ * Relays a TLS client's session through an internal SDK session with this host. Frames pass unchanged, and so does back
+ * pressure: replies that the connection cannot take stay in the host's bounded queue, whose overflow ends the session
+ * as for any slow client.
  */
 final class RelayedSession implements DoorSession.Way, FrameHandler {
-    /** One read may bring thousands of requests: their replies are taken meanwhile, or the host would blame the client for the door. */
+    /**
+     * Replies are polled after this many requests. One read may bring thousands, and the host would otherwise close the
+     * session as too slow.
+     */
     private static final int DRAIN_INTERVAL = 8;
 
     private final DoorSession session;
@@ -35,7 +39,7 @@ final class RelayedSession implements DoorSession.Way, FrameHandler {
         final ClientClaim claim = session.claim;
         this.session = session;
         this.host = host;
-        // The incarnation that counts is the one in each command.
+        // This incarnation is a placeholder: each command carries the client's own.
         this.connect = StowageClient.asyncConnect(
                 host.newSession(claim.role()).senderId(claim.sender()).incarnation(1));
     }
@@ -44,7 +48,7 @@ final class RelayedSession implements DoorSession.Way, FrameHandler {
         return isClosed;
     }
 
-    /** Whether the host is about to say something. */
+    /** Returns whether the session is waiting to connect or for a reply. */
     boolean isAwaiting() {
         return client == null || unanswered > 0;
     }
@@ -75,7 +79,10 @@ final class RelayedSession implements DoorSession.Way, FrameHandler {
         return 1;
     }
 
-    /** In the host's own words. */
+    /**
+     * Converts a failure to open the internal session into a refusal for the client, keeping the host's result and
+     * message.
+     */
     static Refusal refusalOf(final StowageException refused) {
         final boolean isOfHost = refused.result() != ResultCode.NULL_VAL;
         return new Refusal(

@@ -37,18 +37,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The port for TLS, and its thread, which serves Netty's sockets and the sessions behind them in turns. It waits as the host's own threads do
- * while an answer is due, and sleeps on the sockets otherwise. The sums of handshakes are done on a second thread, so that a crowd of
- * newcomers does not hold up those who are in.
+ * The TLS listener, whose thread alternates between Netty's sockets and the sessions that they carry. It uses the
+ * host's idle strategy while a reply is pending, and otherwise blocks on the sockets. Handshake cryptography runs on a
+ * second thread, so that a burst of new connections does not delay existing ones.
  */
 public final class TlsDoor implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(TlsDoor.class);
     private static final int BACKLOG = 4_096;
 
-    /** After the last work: the next request of a client that asks one after the other is that near. */
+    /**
+     * How long to keep polling after the last work, to catch the next request of a client that sends them in sequence.
+     */
     private static final long WARM_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
-    /** After the last work: an answer that takes longer can wait for a millisecond more. */
+    /**
+     * How long after the last work to keep polling for a pending reply. A slower reply may be delayed by another
+     * millisecond.
+     */
     private static final long BUSY_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private static final long BUSY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -94,10 +99,10 @@ public final class TlsDoor implements AutoCloseable {
     }
 
     /**
-     * Binds the port, and serves.
+     * Binds the port and starts the listener.
      *
-     * @param host closed with the door.
-     * @throws ServerException if the address or the files cannot be used.
+     * @param host the listener's context, which is closed with it.
+     * @throws ServerException if the address or the TLS files cannot be used.
      */
     public static TlsDoor open(final InetSocketAddress address, final DoorHost host) {
         final TlsDoor door = new TlsDoor(host, new Certificates(host.context()));
@@ -111,37 +116,37 @@ public final class TlsDoor implements AutoCloseable {
         }
     }
 
-    /** Where it listens. */
+    /** Returns the bound TCP port. */
     public int port() {
         return port;
     }
 
-    /** Connections that are open, those of strangers among them. */
+    /** Returns the number of open connections, including unauthenticated ones. */
     public int connectionCount() {
         return connectionCount;
     }
 
-    /** Connections that found no place, or whose TLS failed. */
+    /** Returns the number of connections refused because of a limit or a failed TLS handshake. */
     public long refusedCount() {
         return refusedCount.get();
     }
 
-    /** When the door's certificate ends. */
+    /** Returns when the listener's certificate expires. */
     public Instant expiry() {
         return certificates.expiry();
     }
 
-    /** Whether its certificate is valid for a host name or address. */
+    /** Returns whether the listener's certificate is valid for a host name or address. */
     public boolean isCertifiedFor(final String name) {
         return certificates.names().include(name);
     }
 
-    /** The earliest expiry of its CAs; null if none is known. */
+    /** Returns the earliest expiry of the listener's CAs, or null if none is known. */
     public @Nullable Instant caExpiry() {
         return certificates.caExpiry();
     }
 
-    /** Whether its files have changed and cannot be loaded. */
+    /** Returns whether the TLS files have changed and cannot be loaded. */
     public boolean hasReloadFailed() {
         return certificates.hasReloadFailed();
     }
@@ -182,7 +187,7 @@ public final class TlsDoor implements AutoCloseable {
         }
         final HalfClose halfClose = new HalfClose(channel, sums);
         final SslHandler tls = new SslHandler(certificates.newEngine(), halfClose);
-        // Strangers have their time from Connections; who reads nothing is not waited for.
+        // Connections enforces the handshake timeout. On close, wait only briefly for a client that does not read.
         tls.setHandshakeTimeoutMillis(0);
         tls.setCloseNotifyFlushTimeoutMillis(GOODBYE_MS);
         channel.pipeline().addLast(halfClose, tls, new Greeter(caller, tls.engine()));
@@ -194,7 +199,10 @@ public final class TlsDoor implements AutoCloseable {
         final var _ = channel.close();
     }
 
-    /** Hands a connection to its side once TLS is agreed, and ends it on every error. */
+    /**
+     * Installs the handlers for the negotiated protocol after the TLS handshake, and closes the connection on any
+     * error.
+     */
     private final class Greeter extends ChannelInboundHandlerAdapter {
         private final Caller caller;
         private final SSLEngine engine;
@@ -211,7 +219,7 @@ public final class TlsDoor implements AutoCloseable {
             } else if (handshake.isSuccess()) {
                 handOver(context.channel());
             } else if (context.channel().isActive()) {
-                // What was sent instead of TLS stands in the message in full.
+                // If the client did not send TLS, the message has a full hex dump of its data. Remove that.
                 final String said = String.valueOf(handshake.cause().getMessage());
                 refuse(context.channel(), said.replaceAll("[0-9a-f]{64,}|\\p{Cntrl}", ""));
             }
@@ -242,7 +250,10 @@ public final class TlsDoor implements AutoCloseable {
         }
     }
 
-    /** A connection that breaks, or speaks no TLS, is no error of the host. */
+    /**
+     * Closes a connection after an error. I/O errors, TLS errors and handshake overload are not reported as errors of
+     * the host.
+     */
     private void onError(final ChannelHandlerContext context, final Throwable error) {
         if (!(error instanceof IOException
                 || error.getCause() instanceof IOException
@@ -271,7 +282,7 @@ public final class TlsDoor implements AutoCloseable {
                 pauseNs = pauseAfter(nowNs - workedNs);
                 idle.idle(pauseNs == 0 ? work : 1);
             } catch (final RuntimeException | Error e) {
-                // Out of memory too: without this thread the port would stay open, and nobody be served.
+                // Survive even an OutOfMemoryError: without this thread, the port would stay open but unserved.
                 host.errors().onError(e);
                 pauseNs = BUSY_PAUSE_NS;
             }
@@ -279,7 +290,7 @@ public final class TlsDoor implements AutoCloseable {
         shutDown();
     }
 
-    /** For how long to sleep on the sockets; 0: not at all. */
+    /** Returns how long to block on the sockets, given the time since the last work; 0 means to poll. */
     private long pauseAfter(final long quietNs) {
         if (frames.isAwaiting()) {
             return quietNs < BUSY_NS ? 0 : BUSY_PAUSE_NS;
@@ -291,7 +302,7 @@ public final class TlsDoor implements AutoCloseable {
     }
 
     private void tick(final long nowNs) {
-        // One for TLS, and one for the proof.
+        // Allow one handshake timeout for TLS, and one for authentication.
         connections.closeStrangers(nowNs - 2 * host.context().sessions().handshakeTimeoutNs());
         frames.tick();
         connectionCount = connections.size();

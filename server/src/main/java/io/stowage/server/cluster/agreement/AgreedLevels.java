@@ -4,14 +4,13 @@ import io.stowage.engine.state.RulesLevel;
 import java.util.Arrays;
 
 /**
- * To which level of the rules each member agrees, as it told with the hash of its state. Only what all have told of one and the same position counts together: a
- * member that told something earlier may run an older program by now. Single-threaded.
+ * Tracks the feature level that each member accepts, as reported with its state hash. Only reports for the same log
+ * position are combined, because a member may have been downgraded since an earlier report. Not thread-safe.
  */
 final class AgreedLevels {
     private final long[] positions;
     private final int[] levels;
 
-    /** Nobody has told anything. */
     AgreedLevels(final int members) {
         positions = new long[members];
         levels = new int[members];
@@ -19,10 +18,10 @@ final class AgreedLevels {
     }
 
     /**
-     * A member tells.
+     * Records the feature level that a member accepts.
      *
-     * @param member   number of the member, from 0; -1: none of them.
-     * @param position of the log at which it does.
+     * @param member the member's index, or -1 for an unknown member, which is ignored.
+     * @param position the log position that the report refers to.
      */
     void told(final int member, final long position, final int level) {
         if (member >= 0) {
@@ -31,14 +30,16 @@ final class AgreedLevels {
         }
     }
 
-    /** The newest level that all agree to; the first one where not all have told of the same position. */
+    /**
+     * Returns the highest level that all members accept, or level 1 if their last reports are for different positions.
+     */
     int ofAll() {
         return Arrays.stream(positions).distinct().count() == 1
                 ? Arrays.stream(levels).min().orElseThrow()
                 : RulesLevel.V0_1;
     }
 
-    /** Who has not agreed to the newest level that this program knows: a bit for each member. */
+    /** Returns a bit mask, by index, of the members that have not accepted this release's newest level. */
     long heldBy() {
         long members = 0;
         for (int i = 0; i < levels.length; i++) {

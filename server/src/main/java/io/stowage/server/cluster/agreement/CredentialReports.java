@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
- * Lets the leader warn of every member's certificates and secrets. A member reports through the log when its status changes, and repeats
- * a warning while it lasts: reports are in no snapshot, and expire. A member with nothing to report sends nothing. Belongs to the
- * service's thread.
+ * Lets the leader warn about every member's certificates and secrets. A member reports through the log when its status
+ * changes. It repeats a warning while the problem lasts, because reports expire and are not in snapshots. A member with
+ * nothing to report sends nothing. Confined to the service thread.
  */
 public final class CredentialReports {
     private static final long LOOK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -36,7 +36,7 @@ public final class CredentialReports {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MemberCredentialStatusDecoder report = new MemberCredentialStatusDecoder();
 
-    /** By the member's index, as is the time of the log at which each arrived. */
+    /** The last report of each member, by index. {@code reportedAtMs} holds its log time. */
     private final CredentialStatus[] reported;
 
     private final long[] reportedAtMs;
@@ -44,7 +44,6 @@ public final class CredentialReports {
 
     private long nextLookNs = System.nanoTime();
 
-    /** Of one member. */
     public CredentialReports(
             final ClusterMemberContext ctx,
             final DoorWatch own,
@@ -62,7 +61,10 @@ public final class CredentialReports {
         Arrays.fill(reported, CredentialStatus.OK);
     }
 
-    /** Sends this member's status if the log lacks it. Below feature level 4, the leader may not know the message. */
+    /**
+     * Sends this member's status if it has changed or a warning is due again. Sends nothing below feature level 4,
+     * where the leader may not know the message.
+     */
     public void work(final long nowNs) {
         if (nowNs - nextLookNs < 0) {
             return;
@@ -76,7 +78,10 @@ public final class CredentialReports {
         }
     }
 
-    /** A {@code MemberCredentialStatus}, which the screen has let through. It counts for the member that the session has proved to be. */
+    /**
+     * Handles a validated {@code MemberCredentialStatus}, attributing it to the member that the session authenticated
+     * as.
+     */
     public void onReport(final ClusterSession session, final DirectBuffer buffer, final int offset) {
         report.wrapAndApplyHeader(buffer, offset, header);
         final long correlationId = report.header().correlationId();
@@ -104,7 +109,7 @@ public final class CredentialReports {
         replies.accept(session, correlationId, engine.position());
     }
 
-    /** Adds this member's own troubles, and what the others have reported. */
+    /** Adds this member's own authentication faults, and those that the others have recently reported. */
     public void addTo(final Troubles troubles) {
         own.tell(troubles, senderOf(ownIndex));
         for (int i = 0; i < reported.length; i++) {
@@ -118,7 +123,7 @@ public final class CredentialReports {
         return Secrets.senderOf(ctx.members().members().get(index).id());
     }
 
-    /** The log's time may go back with a new leader. */
+    /** Returns the age of a member's report as an absolute value, because log time may go back with a new leader. */
     private long ageMs(final int index) {
         return Math.abs(engine.timestampMs() - reportedAtMs[index]);
     }

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the other members what hash this member's state has, and to which level of the rules it agrees. It speaks as a client of its own cluster, because a service of Aeron
- * Cluster can put nothing into the log that the services of the others would not put there too. What cannot be told waits, and gives
- * way to what is newer. A thread of its own, which sleeps.
+ * Publishes this member's state hash and accepted feature level to the replicated log, on its own thread. It connects
+ * as a client of its own cluster, because an Aeron Cluster service can only append messages that every member's service
+ * appends too. Unsent messages are queued, and the oldest is dropped when the queue is full.
  */
 public final class StateHashPublisher implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(StateHashPublisher.class);
@@ -31,7 +31,7 @@ public final class StateHashPublisher implements AutoCloseable {
     private static final long LOOK_INTERVAL_MS = 20;
     private static final long RETRY_DELAY_MS = 1_000;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    /** An election takes one or two. */
+    /** Consecutive failures before a warning is logged. An election alone causes one or two. */
     private static final int FAILURES_TO_REPORT = 4;
 
     private static final long CLOSE_TIMEOUT_MS = 10_000;
@@ -39,7 +39,7 @@ public final class StateHashPublisher implements AutoCloseable {
     private final ClusterMemberContext ctx;
     private final MemberNames names;
     private final boolean isOn;
-    /** Marks the numbers of all that is told until this member stops. */
+    /** A random ID for this run of the member, used as the upper half of its correlation IDs. */
     private final long start;
 
     private final ArrayBlockingQueue<Saying> untold = new ArrayBlockingQueue<>(StateHashVotes.REMEMBERED);
@@ -47,10 +47,10 @@ public final class StateHashPublisher implements AutoCloseable {
     private @Nullable Aeron aeron;
     private int failuresInARow;
 
-    /** Something to tell. */
+    /** A queued message. */
     @FunctionalInterface
     private interface Saying {
-        /** False where it is not taken now. */
+        /** Tries to send the message, and returns false if the session cannot accept it now. */
         boolean isTaken(MemberSession session);
     }
 
@@ -62,11 +62,11 @@ public final class StateHashPublisher implements AutoCloseable {
     }
 
     /**
-     * Waits for something to tell. Without a secret for members, where others have secrets, it tells nothing. A member that is alone has no state to compare, but
-     * its log too tells when the rules change, unless it holds them.
+     * Starts the publisher. It sends nothing if secrets are configured but none for the MEMBER role. A single member
+     * has no states to compare, but still needs it to raise the feature level, unless the level is held.
      *
-     * @param ctx of the member, whose media driver runs.
-     * @return to be closed before the media driver.
+     * @param ctx the member's settings; its media driver must be running.
+     * @return the publisher, to be closed before the media driver.
      */
     public static StateHashPublisher start(final ClusterMemberContext ctx, final MemberNames names) {
         final boolean isWanted = ctx.members().size() > 1 || ctx.upgradePolicy() == UpgradePolicy.AUTO;
@@ -82,24 +82,30 @@ public final class StateHashPublisher implements AutoCloseable {
         return publisher;
     }
 
-    /** By the service's thread: the hash of the state at a position, and the newest level of the rules that this member agrees to. */
+    /**
+     * Queues the state hash at a log position, with the highest feature level that this member accepts. Called on the
+     * service thread.
+     */
     void tell(final long position, final long hash, final int agreedLevel) {
         say(session -> session.tellHash(ctx.memberId(), position, hash, ctx.rulesHash(), agreedLevel));
     }
 
-    /** By the service's thread: all members agree to a level of the rules. */
+    /** Queues the request to raise the feature level to one that all members accept. Called on the service thread. */
     void raiseLevel(final int level) {
         say(session -> session.raiseLevel(level));
     }
 
-    /** By the service's thread. Skipped while other messages wait, so that it never displaces a hash; the caller repeats it. */
+    /**
+     * Queues this member's credential status unless other messages are waiting, so that it never displaces a hash; the
+     * caller retries. Called on the service thread.
+     */
     void reportCredentials(final CredentialStatus status) {
         if (untold.isEmpty()) {
             say(session -> session.reportCredentials(status));
         }
     }
 
-    /** Whether this member has said it since it started, and not before: its log has all that it ever said. */
+    /** Returns whether the current run of this member sent a message. The log also contains those of earlier runs. */
     boolean hasSaid(final long correlationId) {
         return correlationId >>> Integer.SIZE == start;
     }
@@ -121,7 +127,7 @@ public final class StateHashPublisher implements AutoCloseable {
         LOGGER.error("this member has stopped comparing state hashes: {}", error.getMessage(), error);
     }
 
-    /** False where something is left, also where the driver or the cluster could not be reached for now. */
+    /** Sends the queued messages. Returns false if any remain, also if the driver or the cluster is unreachable. */
     private boolean isTold() {
         try {
             return tellAll();
@@ -131,7 +137,7 @@ public final class StateHashPublisher implements AutoCloseable {
         }
     }
 
-    /** False where something is left that could not be told. */
+    /** Opens a session and sends the queued messages. Returns false if any remain. */
     private boolean tellAll() {
         final InetAddress own = names.address(ctx.memberId());
         if (own == null) {
@@ -191,7 +197,7 @@ public final class StateHashPublisher implements AutoCloseable {
         }
     }
 
-    /** Gives up what was not told, and waits for the thread. */
+    /** Stops the thread and waits for it. Unsent messages are dropped. */
     @Override
     public void close() {
         task.close(CLOSE_TIMEOUT_MS);

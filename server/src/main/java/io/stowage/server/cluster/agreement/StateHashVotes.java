@@ -4,30 +4,32 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who found which hash at which position of the log, for the newest positions at which hashes are taken. A hash that a majority of the
- * members found is what the state should be. With it each tells the hash of its rules, the settings that must be the same on all: a member
- * whose rules are not those of a majority has to go too. Rules can only change while members stand still, and so between two terms: what was
- * told of them in an earlier term counts no more. Single-threaded.
+ * Tallies the state hashes that members report for the most recent comparison positions. The majority's hash defines
+ * the correct state.
+ *
+ * <p>Each vote also carries a hash of the settings that must be the same on all members, and a member whose settings
+ * differ from the majority's must stop too. Settings change only across restarts, so settings hashes from an earlier
+ * term are discarded. Not thread-safe.
  */
 final class StateHashVotes {
-    /** Positions that are remembered: a member that is slower than that is not compared. */
+    /** The number of comparison positions kept. A member that lags further is not compared. */
     static final int REMEMBERED = 8;
 
     private static final long NOWHERE = -1;
 
-    /** What a vote has led to. */
+    /** The result of counting a vote. */
     enum Outcome {
-        /** Nothing is known of that position, or of that member. */
+        /** The position or member is unknown, or the vote is a duplicate. */
         IGNORED,
-        /** No majority yet, or it was known before. */
+        /** There is no majority yet, or agreement had already been reached. */
         OPEN,
         /** With this vote, a majority has the hash of this member. */
         AGREED,
-        /** A majority has another hash than this member. */
+        /** A majority has a different hash than this member. */
         DIFFERS,
-        /** A majority has other rules than this member. */
+        /** A majority has different settings than this member. */
         OTHER_RULES,
-        /** All members have told their hash, and no majority has the same. */
+        /** All members have voted, and no hash has a majority. */
         SCATTERED
     }
 
@@ -90,9 +92,9 @@ final class StateHashVotes {
     }
 
     /**
-     * Without votes.
+     * Creates an empty tally.
      *
-     * @param self number of this member, from 0.
+     * @param self this member's index.
      */
     StateHashVotes(final int members, final int self, final long ownRules) {
         this.members = members;
@@ -103,23 +105,27 @@ final class StateHashVotes {
         }
     }
 
-    /** Another term begins. */
+    /** Discards the reported settings hashes, at the start of a leadership term. */
     void beginTerm() {
         for (final Ballot ballot : ballots) {
             Arrays.fill(ballot.hasToldRules, false);
         }
     }
 
-    /** This member has come to a position, and found a hash; it counts once it was told like the others'. */
+    /**
+     * Opens the ballot for a position at which this member has computed its hash. That hash counts as a vote only when
+     * it arrives through the log, like the others.
+     */
     void open(final long position, final long hash) {
         ballots[nextBallot].begin(position, hash);
         nextBallot = (nextBallot + 1) % REMEMBERED;
     }
 
     /**
-     * A member tells its hash. The first one stands; by which rules it was found may be told once more in each term.
+     * Counts a member's vote. Its first state hash for a position is final; its settings hash may be reported once per
+     * term.
      *
-     * @param member number of the member, from 0; -1: none of them.
+     * @param member the member's index, or -1 for an unknown member.
      */
     Outcome vote(final int member, final long position, final long hash, final long rules) {
         final Ballot ballot = ballotAt(position);
@@ -152,7 +158,7 @@ final class StateHashVotes {
     }
 
     private boolean hasOtherRules(final Ballot ballot) {
-        // When its log is replayed, a member comes upon votes of its own that it gave by other rules.
+        // During replay, a member may see its own votes from a run with different settings.
         if (!ballot.hasToldRules[self] || ballot.rules[self] != ownRules) {
             return false;
         }
@@ -166,12 +172,12 @@ final class StateHashVotes {
         return false;
     }
 
-    /** The hash of the majority at the position of the last vote that agreed or differed. */
+    /** Returns the majority's hash at the position of the last vote that agreed or differed. */
     long majorityHash() {
         return majorityHash;
     }
 
-    /** This member's own hash at the position of the last vote. */
+    /** Returns this member's hash at the position of the last vote. */
     long ownHash() {
         return ownHash;
     }

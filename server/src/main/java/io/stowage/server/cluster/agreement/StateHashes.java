@@ -24,10 +24,13 @@ import org.agrona.DirectBuffer;
  * once all agree to a higher one, the leader has it raised ({@link io.stowage.server.host.RulesUpgrade}). Belongs to the service's thread.
  */
 public final class StateHashes {
-    /** Odd, so that no two positions become the same number. */
+    /** Mixes the engine's position into the hash. It is odd, so that different positions give different products. */
     private static final long POSITION_FACTOR = 0x9E37_79B9_7F4A_7C15L;
 
-    /** In place of a position: this member has joined. No hash is ever taken there, and members of version 0.1 pass it over. */
+    /**
+     * The position in a vote that announces that a member has joined. No hash is taken there, and members of version
+     * 0.1 ignore the vote.
+     */
     private static final long JOINED = 0;
 
     private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(MemberStateHashDecoder.class);
@@ -48,11 +51,17 @@ public final class StateHashes {
     private final MemberStateHashDecoder vote = new MemberStateHashDecoder();
     private long nextPosition = Long.MAX_VALUE;
     private long begunPosition;
-    /** Whether the next comparison replaces one that is running. Those of the interval do not, or a short one would let none end. */
+    /**
+     * Whether the next comparison restarts a hash in progress. Periodic comparisons do not, or none would finish with a
+     * short interval.
+     */
     private boolean isUrgent;
 
     private boolean isJoining;
-    /** Whether the log has come to where this member speaks: the rules of before are no longer anybody's, and a member that was stopped for its own may have theirs now. */
+    /**
+     * Whether the log has reached a vote from this member's current run. Settings mismatches before that are ignored,
+     * because they may have been corrected since.
+     */
     private boolean hasArrived;
 
     private long voteCount;
@@ -72,7 +81,7 @@ public final class StateHashes {
         this.votes = new StateHashVotes(ctx.members().size(), ctx.members().indexOf(ctx.memberId()), ctx.rulesHash());
     }
 
-    /** A member leads anew: its first entry is where all compare, so that none leads for long that differs. */
+    /** Schedules a comparison at the first entry of a new term, so that a diverged member cannot lead for long. */
     public void beginTerm(final long position) {
         votes.beginTerm();
         if (ctx.members().size() > 1) {
@@ -80,7 +89,7 @@ public final class StateHashes {
         }
     }
 
-    /** This member has its state, and joins with the next entry. */
+    /** Schedules the announcement, at the next entry, that this member has loaded its state and joined. */
     public void join() {
         isJoining = true;
         compareAt(JOINED);
@@ -98,8 +107,8 @@ public final class StateHashes {
     }
 
     /**
-     * The log has come to a position, which all members reach with the same entry; how many of its bytes each has applied is part of what is
-     * compared. On the hot path.
+     * Starts or advances the incremental hash at a position of the replicated log, and publishes it when complete. The
+     * engine's own position is part of the hash. On the hot path.
      */
     public void onPosition(final long position) {
         if (position >= nextPosition ? onDue(position) : state.advance()) {
@@ -109,7 +118,7 @@ public final class StateHashes {
         }
     }
 
-    /** Whether a hash is complete afterwards. */
+    /** Starts a comparison that is due, or continues the running one. Returns whether the hash is complete. */
     private boolean onDue(final long position) {
         if (isJoining) {
             isJoining = false;
@@ -128,7 +137,7 @@ public final class StateHashes {
         return ctx.upgradePolicy().agreedLevel(engine.level());
     }
 
-    /** A {@code MemberStateHash}, which the screen has let through. */
+    /** Handles a validated {@code MemberStateHash}. */
     public void onVote(final ClusterSession session, final DirectBuffer buffer, final int offset) {
         header.wrap(buffer, offset);
         vote.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
@@ -181,18 +190,21 @@ public final class StateHashes {
         }
     }
 
-    /** Whether a vote is that of the member that proved itself. Those of version 0.1 speak without a number, as long as some may be about. */
+    /**
+     * Returns whether the session authenticated as the given member. At feature level 1, sender 0 is also accepted,
+     * because members of version 0.1 send no ID.
+     */
     private boolean isOf(final ClusterSession session, final int member) {
         return session.sender() == Secrets.senderOf(member)
                 || (session.sender() == 0 && engine.level() < RulesLevel.V0_2);
     }
 
-    /** Hashes that were compared with this member's. */
+    /** Returns the number of hashes compared with this member's. */
     public long votes() {
         return voteCount;
     }
 
-    /** Positions at which a majority had the hash of this member. */
+    /** Returns the number of positions at which a majority had this member's hash. */
     public long agreements() {
         return agreementCount;
     }

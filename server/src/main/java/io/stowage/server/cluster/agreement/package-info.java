@@ -1,8 +1,8 @@
 /**
- * Whether the members have the same state, and to which level of the rules they agree.
+ * Checks that all members have the same state, and determines the feature level that they all accept.
  *
- * <p>Each member tells the hash of its state through the log ({@code StateHashPublisher}); a member that a majority contradicts stops
- * ({@code StateHashes}).
+ * <p>Each member publishes its state hash through the log ({@code StateHashPublisher}), and stops if the majority has a
+ * different one ({@code StateHashes}).
  */
 @NullMarked
 package io.stowage.server.cluster.agreement;

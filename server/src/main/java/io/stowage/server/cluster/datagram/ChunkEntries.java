@@ -9,14 +9,15 @@ import io.stowage.server.session.Speaker;
 import org.agrona.DirectBuffer;
 
 /**
- * Takes what chunks said in datagrams out of the replicated log, alike on every member, whether it has a door or not. The leader has screened each frame before; what
- * passes no longer is dropped. Belongs to the service's thread.
+ * Unpacks and applies the chunk datagrams in the replicated log. Every member does this identically, whether or not it
+ * has a datagram listener. The leader has already validated each frame; one that fails validation here is dropped.
+ * Confined to the service thread.
  */
 public final class ChunkEntries implements ChunkFrames.Handler, Speaker {
-    /** Where frames go. */
+    /** The consumer of valid frames. */
     @FunctionalInterface
     public interface Log {
-        /** To be journaled and applied, each an entry of its own. */
+        /** Journals and applies one frame as a separate entry. */
         void apply(long timestamp, long sessionId, DirectBuffer buffer, int offset, int length);
     }
 
@@ -30,7 +31,7 @@ public final class ChunkEntries implements ChunkFrames.Handler, Speaker {
         this.log = log;
     }
 
-    /** Takes all frames of a {@code ChunkFrames}; false where it is malformed, and none was taken. */
+    /** Applies the frames of a {@code ChunkFrames} message. Returns false, and applies none, if it is malformed. */
     public boolean take(final long entryTimestamp, final DirectBuffer buffer, final int offset, final int length) {
         timestamp = entryTimestamp;
         return ChunkFrames.forEach(buffer, offset, length, this);

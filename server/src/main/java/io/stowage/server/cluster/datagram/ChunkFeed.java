@@ -22,9 +22,10 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What chunks say in datagrams, between the leader's door and the log. The leader answers keepalives that change nothing from its state, and puts everything else
- * into the log, many frames at a time, by a session of its own: a service of Aeron Cluster can put nothing there that the others would not put there too. All
- * members take the frames out again alike. Belongs to the service's thread.
+ * Forwards chunk datagrams from the leader's datagram listener to the replicated log. Keepalives that change nothing
+ * are answered directly from the state. Other commands are appended in batches through the member's own client session,
+ * because an Aeron Cluster service can only append messages that every member's service appends too. Confined to the
+ * service thread.
  */
 public final class ChunkFeed implements RequestSink, JournalState {
     private static final int MAX_BATCH_BYTES = 64 << 10;
@@ -82,17 +83,20 @@ public final class ChunkFeed implements RequestSink, JournalState {
         return Math.min(Math.min(MAX_BATCH_BYTES, ctx.maxCommandBytes()), MemberSession.maxMessageLength(ctx));
     }
 
-    /** Longest frame of a chunk, bytes. */
+    /** Returns the maximum length of a chunk's frame, in bytes. */
     static int maxFrameLength(final ClusterMemberContext ctx) {
         return ChunkFrames.maxFrameLength(capacity(ctx));
     }
 
-    /** Whether one command can tell that all chunks were heard. */
+    /** Returns whether the keepalive bit set of all chunks fits into one command. */
     static boolean canTellOfAll(final ClusterMemberContext ctx) {
         return HostEntryFrames.chunksHeardLength(ctx.limits().chunks()) <= maxFrameLength(ctx);
     }
 
-    /** This member leads no longer: what is under way is said again to the next one. */
+    /**
+     * Stops serving and discards pending frames, when this member loses leadership. The chunks resend them to the next
+     * leader.
+     */
     public void follow() {
         leave();
         quiet.told();
@@ -100,14 +104,20 @@ public final class ChunkFeed implements RequestSink, JournalState {
         closeSession();
     }
 
-    /** The door outlives this feed. Left open, it would give sessions that later leaders have superseded, and their chunks would be fenced. */
+    /**
+     * Stops the listener, which outlives this feed, from serving. Otherwise it would issue session IDs that later
+     * leaders have superseded, and those chunks would be fenced.
+     */
     public void leave() {
         isServing = false;
         door.serveNobody();
         door.link().dropRequests();
     }
 
-    /** One step. Nobody is served below the level that knows of this: older members would not understand the log. */
+    /**
+     * Runs one duty cycle, and returns the work count. No chunk is served below feature level 2, where older members
+     * would not understand the log entries.
+     */
     public int work(final long nowNs) {
         if (!replies.isLeading() || !door.isAskedFor()) {
             return 0;
@@ -116,8 +126,8 @@ public final class ChunkFeed implements RequestSink, JournalState {
         isServing |= isOpen() && engine.level() >= RulesLevel.V0_2;
         if (isServing) {
             door.serve(sessions.newestId());
-            // Before anything else gets into the batch: who is not told of is taken for silent, however busy the others
-            // are.
+            // Add the keepalive bit set first: if other requests crowded it out, its chunks would be considered
+            // unresponsive.
             if (nowNs - nextHeardNs >= 0 && isToldWhoWasHeard()) {
                 nextHeardNs = nowNs + HEARD_INTERVAL_NS;
             }
@@ -126,7 +136,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
         return workCount;
     }
 
-    /** False where the batch has no room for it now. */
+    /** Adds the set of chunks that sent a keepalive, if any, to the batch. Returns false if it does not fit now. */
     private boolean isToldWhoWasHeard() {
         if (quiet.wordCount() > 0) {
             final int length = hostFrames.chunksHeard(quiet.heard(), quiet.wordCount());
@@ -139,12 +149,15 @@ public final class ChunkFeed implements RequestSink, JournalState {
         return true;
     }
 
-    /** Chunks that are served here now: the sessions at a member that leads no longer only wait for their end. */
+    /**
+     * Returns the number of datagram sessions being served. It is 0 on a former leader, whose sessions only wait to
+     * expire.
+     */
     public int sessionCount() {
         return isServing ? door.link().sessionCount() : 0;
     }
 
-    /** Datagrams that nobody took, since the start. */
+    /** Returns the number of datagrams dropped since the start. */
     public long droppedCount() {
         return adapter.droppedCount();
     }
@@ -153,7 +166,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
         return session != null && session.state() == MemberSession.State.OPEN;
     }
 
-    /** Keeps the session, and puts into the log what waits. */
+    /** Keeps the member's client session open, and sends the pending batch to the log. */
     private int speak(final long nowNs) {
         final MemberSession open = session;
         if (open == null) {
@@ -197,7 +210,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
 
     @Override
     public boolean hasRoom(final int length) {
-        // What never fits is refused behind this.
+        // An oversized frame will never fit. Let it pass, so that validation refuses it.
         return length > maxFrameLength || batch.hasRoom(length);
     }
 
@@ -213,7 +226,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
         engine.onQuery(sessionId, source, offset, length, replies);
     }
 
-    /** A member whose disk is full stops by itself. */
+    /** Always returns true, because a member with a full disk stops instead of refusing commands. */
     @Override
     public boolean hasSpace() {
         return true;

@@ -12,7 +12,9 @@ import java.util.UUID;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Many frames of chunks in one message, so that the replicated log has one entry for all of them. Single-threaded. */
+/**
+ * Packs many chunk frames into one message, so that they need only one entry in the replicated log. Not thread-safe.
+ */
 final class ChunkFrames {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int GROUP_HEADER_LENGTH = ChunkFramesDecoder.FramesDecoder.sbeHeaderSize();
@@ -24,10 +26,10 @@ final class ChunkFrames {
     private static final int MAX_FRAMES = 4_096;
     private static final ByteOrder BYTE_ORDER = ChunkFramesDecoder.BYTE_ORDER;
 
-    /** Takes the frames of a message. */
+    /** Receives the frames unpacked from a message. */
     @FunctionalInterface
     interface Handler {
-        /** One frame, as if this session had sent it. */
+        /** Handles one frame as if the given session had sent it directly. */
         void onFrame(long sessionId, int sender, DirectBuffer buffer, int offset, int length);
     }
 
@@ -39,7 +41,7 @@ final class ChunkFrames {
     private ChunkFramesEncoder.FramesEncoder frames;
     private int count;
 
-    /** An empty message that may become so long, sent as this member. */
+    /** Creates an empty message of at most {@code capacity} bytes, with the given member as its sender. */
     ChunkFrames(final UUID clusterId, final int member, final int capacity) {
         this.clusterId = clusterId;
         this.member = member;
@@ -47,7 +49,7 @@ final class ChunkFrames {
         this.frames = begin();
     }
 
-    /** Longest frame that fits into an empty message. */
+    /** Returns the length of the longest frame that fits into an empty message. */
     static int maxFrameLength(final int capacity) {
         return capacity
                 - HEADER_LENGTH
@@ -77,7 +79,7 @@ final class ChunkFrames {
         return buffer;
     }
 
-    /** Length of the message as it is now. */
+    /** Writes the current frame count into the message, and returns the message's length in bytes. */
     int length() {
         buffer.putShort(
                 HEADER_LENGTH + ChunkFramesEncoder.BLOCK_LENGTH + GROUP_HEADER_LENGTH - Short.BYTES,
@@ -97,7 +99,7 @@ final class ChunkFrames {
         return encoder.framesCount(MAX_FRAMES);
     }
 
-    /** Hands out the frames of a message: false where the message is not what it says; no frame was handed out then. */
+    /** Passes each frame of a message to the handler. Returns false, and passes none, if the message is malformed. */
     static boolean forEach(final DirectBuffer buffer, final int offset, final int length, final Handler handler) {
         if (length < HEADER_LENGTH) {
             return false;

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The door at which chunks speak to a member in datagrams. All members have one; whoever does not lead sends chunks on. It stays open while the member leaves the
- * cluster and joins it again.
+ * A cluster member's listener for chunks that connect by datagrams. Every member has one, but a follower only directs
+ * chunks to try another member. It stays open while the member leaves and rejoins the cluster.
  */
 public final class MemberDoor implements DatagramHost, AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberDoor.class);
@@ -42,12 +42,12 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
     }
 
     /**
-     * Opens it. A port in use is no reason not to serve: chunks reach the cluster by their streams too.
+     * Opens the listener. A port in use is not fatal, because chunks can also connect through Aeron streams.
      *
-     * @param own          address of the member; null: its name leads to none.
-     * @param position     of the journal, as far as this member has applied it.
-     * @param errorHandler told what is not a client's fault.
-     * @return null where it is not wanted, or cannot be had.
+     * @param own the member's address, or null if its host name does not resolve.
+     * @param position supplies the position of the last entry that this member has applied.
+     * @param errorHandler receives errors that are not caused by a client.
+     * @return the listener, or null if it is disabled or cannot be opened.
      */
     public static @Nullable MemberDoor open(
             final ClusterMemberContext ctx,
@@ -88,7 +88,9 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
         }
     }
 
-    /** What chunks say goes into the log by a session of the member's own, which it must be able to prove. */
+    /**
+     * Returns whether the member can authenticate the client session through which it appends chunk frames to the log.
+     */
     private static boolean canReachTheLog(final ClusterMemberContext ctx) {
         return ctx.canProveItself();
     }
@@ -97,12 +99,15 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
         return link;
     }
 
-    /** As {@link DatagramDoor#overflowCount}. */
+    /** See {@link DatagramDoor#overflowCount}. */
     public long overflowCount() {
         return door == null ? 0 : door.overflowCount();
     }
 
-    /** By the service's thread, with the newest session of Aeron Cluster, of which one is newer than all that another leader knew. */
+    /**
+     * Starts or continues to serve chunks. Session IDs are derived from {@code newest}, the newest Aeron Cluster
+     * session ID, which is higher than any that an earlier leader knew. Called on the service thread.
+     */
     void serve(final long newest) {
         if (!isServing) {
             firstSessionId = LogSession.ofDatagrams(newest, 0);
@@ -113,7 +118,7 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
         }
     }
 
-    /** By the service's thread. */
+    /** Stops serving chunks. Called on the service thread. */
     void serveNobody() {
         isServing = false;
     }
@@ -123,7 +128,7 @@ public final class MemberDoor implements DatagramHost, AutoCloseable {
         return member;
     }
 
-    /** Whether a chunk has come while nobody was served here. */
+    /** Returns whether a chunk has ever tried to connect while this listener was not serving. */
     boolean isAskedFor() {
         return isAskedFor;
     }

@@ -1,4 +1,7 @@
-/** How chunks speak to a cluster in datagrams: the leader's door, and the way from there into the log and out of it. */
+/**
+ * Datagram sessions of chunks in a cluster: the member's listener, and the packing and unpacking of chunk frames in the
+ * replicated log.
+ */
 @NullMarked
 package io.stowage.server.cluster.datagram;
 

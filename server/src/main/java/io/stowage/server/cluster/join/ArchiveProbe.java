@@ -12,8 +12,8 @@ import java.util.function.IntPredicate;
 import org.agrona.ErrorHandler;
 
 /**
- * Asks the other members' archives which part of the log they keep, while this member has no leader. It has its own thread, because
- * an archive that does not reply costs seconds.
+ * Queries the other members' archives for the range of the log that they retain, while this member has no leader. It
+ * has its own thread, because an unresponsive archive blocks a query for seconds.
  */
 final class ArchiveProbe implements AutoCloseable {
     private static final long INTERVAL_MS = 2_000;
@@ -35,7 +35,7 @@ final class ArchiveProbe implements AutoCloseable {
         task.start();
     }
 
-    /** The last replies, by member. */
+    /** Returns the last replies, by member ID. */
     Map<Integer, RecordedLog> logs() {
         return Map.copyOf(logs);
     }

@@ -16,16 +16,18 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * Tells the history of one cluster from that of another, even if both have the same UUID. It is stored in {@code cluster/identity}.
+ * Distinguishes the history of one cluster from that of another, even if both have the same UUID. It is stored in
+ * {@code cluster/identity}.
  *
  * @param restore a random number from the last restore or {@code adopt}; 0 if there was none.
- * @param origin  the checksum of the log's first entry, which differs each time that empty members form a cluster; 0 if not known.
+ * @param origin the checksum of the log's first entry, which differs each time that empty members form a cluster; 0 if
+ *     not known.
  */
 public record ClusterIdentity(UUID cluster, int restore, int origin) {
     private static final String FILE = "identity";
     private static final Pattern FORMAT = Pattern.compile("restore (\\p{XDigit}{8})\\s+origin (\\p{XDigit}{8})");
 
-    /** A new identity, for members that continue with a copy of a cluster's state. */
+    /** Returns a new identity, for members that start from a copy of a cluster's state. */
     public static ClusterIdentity restored(final UUID cluster) {
         return new ClusterIdentity(cluster, new SecureRandom().nextInt() | 1, 0);
     }
@@ -51,7 +53,10 @@ public record ClusterIdentity(UUID cluster, int restore, int origin) {
         return cluster.equals(other.cluster) && tagsMatch(tag(), other.tag());
     }
 
-    /** The identity in the 64 bits that a frame has to spare. Never 0, which is what earlier releases send. */
+    /**
+     * Returns the identity condensed into the 64-bit reserved value of an Aeron frame. It is never 0, which earlier
+     * releases send.
+     */
     long tag() {
         final CRC32C hash = new CRC32C();
         hash.update((cluster + "/" + restore).getBytes(StandardCharsets.US_ASCII));

@@ -43,7 +43,7 @@ final class ConsensusFilter implements DatagramFilter {
     private final TermGuard terms;
     private final UnsafeBuffer outgoing = new UnsafeBuffer();
 
-    /** For each member, the process that has been heard without interruption for the longest time. */
+    /** For each member ID, the process that has been sending queries for the longest time without interruption. */
     private final Map<Integer, Sender> senders = new HashMap<>();
 
     private volatile boolean requiresTag;
@@ -62,7 +62,7 @@ final class ConsensusFilter implements DatagramFilter {
         return terms;
     }
 
-    /** From feature level 5 on, no true member runs a release that sends no tag. */
+    /** Requires identity tags from feature level 5, at which every legitimate member runs a release that sends them. */
     void onFeatureLevel(final int level) {
         requiresTag = level >= RulesLevel.V0_5;
     }
@@ -98,7 +98,10 @@ final class ConsensusFilter implements DatagramFilter {
                 : ClusterIdentity.tagsMatch(tag, own.tag());
     }
 
-    /** Backups use the same stream. They send no tag, and authenticate with a secret. */
+    /**
+     * Returns whether a datagram holds a consensus message between members. Backup requests use the same stream but are
+     * excluded: they carry no tag, and authenticate with a secret.
+     */
     private static boolean isConsensusMessage(final UnsafeBuffer datagram, final int length) {
         if (length < HEADER + MessageHeaderDecoder.ENCODED_LENGTH
                 || datagram.getInt(DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN) != STREAM) {
@@ -133,7 +136,10 @@ final class ConsensusFilter implements DatagramFilter {
                 .encode();
     }
 
-    /** Two processes at one address cannot bind the same ports, so the address identifies the process. */
+    /**
+     * Records a query, and returns the address of another live process with the sender's member ID, or an empty string.
+     * An address identifies a process, because two cannot bind the same ports.
+     */
     private String twinOf(final PeerState asking, final InetAddress address) {
         final long nowNs = System.nanoTime();
         final Sender known = senders.get(asking.member());

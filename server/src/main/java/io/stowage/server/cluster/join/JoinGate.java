@@ -83,12 +83,15 @@ public final class JoinGate implements AutoCloseable {
         filter.onFeatureLevel(member.featureLevel());
     }
 
-    /** To be installed in the member's media driver. */
+    /** Returns the filter to install in the member's media driver. */
     public DatagramFilter filter() {
         return filter;
     }
 
-    /** Starts the member, or begins to wait. The media driver must be running. */
+    /**
+     * Starts the member if its log is intact, and otherwise starts to wait until it may vote. The media driver must be
+     * running.
+     */
     public void open() {
         try {
             if (own.log().condition() != Condition.INTACT) {
@@ -114,15 +117,15 @@ public final class JoinGate implements AutoCloseable {
         }
     }
 
-    /** What the member waits for before it may vote; empty once it has started. */
+    /** Returns what the member is waiting for before it may vote, or an empty string once it has started. */
     public String awaited() {
         final PendingJoin current = pending;
         return current == null ? "" : current.awaited();
     }
 
     /**
-     * A callback for each duty cycle of a consensus module. It also shortens the module's wait for all members, by the time already
-     * spent here and for members that are known not to vote.
+     * Returns the callback for each duty cycle of a consensus module. It tracks the election state, and shortens the
+     * module's startup wait by the time already spent here, or if the missing members are known not to vote.
      */
     public LongConsumer observer(final ConsensusModule.Context module) {
         final MembershipWatch current = Objects.requireNonNull(watch);
@@ -136,19 +139,20 @@ public final class JoinGate implements AutoCloseable {
         };
     }
 
-    /** A consensus module has been started with an {@link #observer}. */
+    /** Called after a consensus module has been started with an {@link #observer}. */
     public void onLaunch(final ConsensusModule module) {
         terms.onLaunch(ReportedPositions.of(module));
     }
 
-    /** The consensus module has been closed. */
+    /** Called after the consensus module has been closed. */
     public void onLeft() {
         own.markStarting();
     }
 
     /**
-     * Takes the consensus module's errors. If a majority lost entries and elected a leader without this member, Aeron truncates this
-     * member's log, but keeps the state, snapshots and terms that were built on the removed entries.
+     * Forwards an error of the consensus module, and stops the member to fetch the state again if committed entries
+     * were truncated. That happens if a majority lost entries and elected a leader without this member: Aeron truncates
+     * this member's log, but keeps the state, snapshots and terms built on the removed entries.
      */
     public void onConsensusError(final Throwable error) {
         errors.onError(error);

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 /**
  * The rules by which a member joins its cluster, given what the others report at one moment.
  *
- * @param size      the number of members, including this one.
- * @param peers     the members that reply now, of any cluster.
+ * @param size the number of members, including this one.
+ * @param peers the members that currently reply, of any cluster.
  * @param lastKnown the last reply of each member, however old.
- * @param earlier   the members of releases up to 0.4, of which only the archive replies, and whether each has a log.
+ * @param earlier whether each member of a release up to 0.4 has a log, by ID; only the archives of such members reply.
  */
 record JoinRules(
         int size, PeerState own, List<PeerState> peers, List<PeerState> lastKnown, Map<Integer, Boolean> earlier) {
@@ -37,9 +37,9 @@ record JoinRules(
     record Fetch(ClusterIdentity identity, long term, Set<Integer> sources) implements Decision {}
 
     /**
-     * Decides for a member whose log is not intact.
+     * Decides how a member whose log is not intact joins.
      *
-     * @param hasWaitedForAll whether the time for all members to start has passed.
+     * @param hasWaitedForAll whether the startup timeout for all members to appear has passed.
      */
     Decision decide(final boolean hasWaitedForAll) {
         final Optional<Fetch> leader = confirmedLeader();
@@ -69,14 +69,17 @@ record JoinRules(
             return new Wait("a leader to fetch the state from; if fewer than " + majority()
                     + " members still have a log, run 'stowage cluster restore'");
         }
-        // Better logs enter the election first, and vote down the others.
+        // Members with more complete logs enter the election first, so that they can vote against the others.
         final boolean isNext = cluster().noneMatch(peer -> peer.hasBetterLogThan(own) && !peer.isVoting());
         return isLastCall && isNext
                 ? new Join(own.identity(), true)
                 : new Wait("the other members, so that the most complete log wins");
     }
 
-    /** A leader with a majority that does not include this member. It has every acknowledged entry. */
+    /**
+     * Returns the leader to fetch from, if a majority without this member confirms it. Such a leader has every
+     * acknowledged entry.
+     */
     Optional<Fetch> confirmedLeader() {
         final Set<Integer> unreported = earlier.entrySet().stream()
                 .filter(Map.Entry::getValue)
@@ -99,13 +102,16 @@ record JoinRules(
                 return Optional.of(new Fetch(peer.identity(), peer.term(), sources));
             }
         }
-        // These cannot confirm a leader, but one without a majority steps down, and only a leader serves the copy.
+        // Members of earlier releases cannot confirm a leader. But a leader without a majority steps down, and only a
+        // leader serves the copy.
         return unreported.size() >= majority()
                 ? Optional.of(new Fetch(own.identity(), LogState.NO_TERM, unreported))
                 : Optional.empty();
     }
 
-    /** The highest term of any known candidate. The member may have voted in it before it lost its directory. */
+    /**
+     * Returns the highest term of any known candidate. This member may have voted in it before it lost its directory.
+     */
     long highestTerm(final ClusterIdentity identity) {
         return lastKnown.stream()
                 .filter(peer -> peer.identity().matches(identity))
@@ -113,7 +119,10 @@ record JoinRules(
                 .reduce(own.votedTerm(), Math::max);
     }
 
-    /** Whether this member, as the leader of a term, has no majority without a member that has voted in a later term. */
+    /**
+     * Returns whether this member, as leader of the term, needs a member that has voted in a later term for its
+     * majority.
+     */
     boolean needsLaterVoter(final long term) {
         final List<PeerState> voters = peers.stream()
                 .filter(own::isOfSameCluster)
@@ -127,7 +136,7 @@ record JoinRules(
                         < majority();
     }
 
-    /** The identity that a majority shares and this member does not. */
+    /** Returns the identity that a majority shares, if it differs from this member's. */
     Optional<ClusterIdentity> foreignMajority() {
         final List<PeerState> foreign =
                 peers.stream().filter(peer -> !own.isOfSameCluster(peer)).toList();
@@ -140,7 +149,10 @@ record JoinRules(
                 .findFirst();
     }
 
-    /** Whether the first election need not wait any longer, because all members that do not vote yet depend on its result. */
+    /**
+     * Returns whether the first election can start now, because all members that do not vote yet are waiting for its
+     * result.
+     */
     boolean hasAllVoters() {
         final Predicate<PeerState> isVoter = peer -> peer.condition() == Condition.INTACT && peer.isVoting();
         // A foreign member exits as soon as it has seen the majority.
@@ -155,7 +167,7 @@ record JoinRules(
                                 isVoter.test(peer) || (own.hasHistory() && peer.condition() != Condition.INTACT));
     }
 
-    /** This member and the members of its cluster that reply. */
+    /** Returns this member and the replying members of the same cluster. */
     private Stream<PeerState> cluster() {
         return Stream.concat(Stream.of(own), peers.stream().filter(own::isOfSameCluster));
     }

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps asking the other members for their state, and stops this member if it belongs to another cluster, has a twin, or cannot catch
- * up with its log. A member that leads or follows is never stopped.
+ * Polls the other members for their state, and stops this member if it belongs to another cluster, another process runs
+ * with its ID, or it cannot catch up with the log. A leader or an active follower is never stopped.
  */
 final class MembershipWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MembershipWatch.class);
@@ -32,7 +32,7 @@ final class MembershipWatch implements AutoCloseable {
     private static final long SETTLED_PAUSE_MS = 400;
     private static final long CLOSE_TIMEOUT_MS = 5_000;
 
-    /** How long a member may be without a leader before it suspects its log. */
+    /** How long a member may be without a leader before it checks whether its log is too far behind. */
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final ClusterMemberContext ctx;
@@ -74,7 +74,7 @@ final class MembershipWatch implements AutoCloseable {
         return this;
     }
 
-    /** The rules with what is known now. Any thread. */
+    /** Returns the join rules for the latest replies. Thread-safe. */
     JoinRules rules() {
         final Map<Integer, Boolean> earlier = new HashMap<>();
         archives.logs().forEach((id, log) -> earlier.put(id, log.recordingId() != RecordedLog.NO_RECORDING));
@@ -84,7 +84,7 @@ final class MembershipWatch implements AutoCloseable {
         return new JoinRules(ctx.members().size(), own.get(), current, lastKnown, earlier);
     }
 
-    /** See {@link JoinRules#hasAllVoters}. Any thread. */
+    /** Returns the latest result of {@link JoinRules#hasAllVoters}. Thread-safe. */
     boolean hasAllVoters() {
         return hasAllVoters;
     }
@@ -180,7 +180,10 @@ final class MembershipWatch implements AutoCloseable {
         }
     }
 
-    /** A process that has just ended is still reported for a while. */
+    /**
+     * Throws if another process runs as this member. It waits first, because a process that has just ended is still
+     * reported for a while.
+     */
     private void requireNoTwin() {
         final Optional<String> twin = probe.twin();
         if (twin.isEmpty()) {
@@ -191,7 +194,10 @@ final class MembershipWatch implements AutoCloseable {
         }
     }
 
-    /** Aeron Cluster would ask for ever for entries that the others have deleted. */
+    /**
+     * Throws, so that the next start fetches the state, if the leader has deleted entries that this member lacks. Aeron
+     * Cluster would request them forever.
+     */
     private void requireLogInReach(final JoinRules rules) throws IOException {
         final Map<Integer, RecordedLog> logs = archives.logs();
         if (!rules.own().isVoting()

@@ -57,12 +57,12 @@ final class OwnState {
         log = new LogState(Condition.INTACT, found.lastTerm(), found.end(), "");
     }
 
-    /** The member may vote, but its consensus module is not running. */
+    /** Records that the member may vote, but its consensus module is not running. */
     void markStarting() {
         activity = Activity.STARTING;
     }
 
-    /** Called in each duty cycle of the consensus module. It allocates nothing. */
+    /** Updates the activity and terms from the consensus module, in each of its duty cycles. Does not allocate. */
     void observe(final ConsensusModule.Context module) {
         final long step = module.electionStateCounter().getPlain();
         final boolean isElecting = step != ElectionState.CLOSED.code();

@@ -15,6 +15,6 @@ public interface Participant {
 
     long commitPosition();
 
-    /** How to reach the member's own archive. */
+    /** Returns the settings for connecting to the member's own archive. */
     AeronArchive.Context archive();
 }

@@ -16,16 +16,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query for another member's state, or its reply. Both have the same fields, behind an Aeron header of the extension type, which
- * earlier releases ignore. Later releases may append fields.
+ * A query for another member's state, or its reply. Both have the same fields, after an Aeron header of the extension
+ * type, which earlier releases ignore. Later releases may append fields.
  *
- * @param token chosen for a query, and repeated in its reply.
- * @param twin  in a reply: another address from which the asking member has just been heard; otherwise empty.
+ * @param token identifies a query, and is repeated in its reply.
+ * @param twin in a reply, the address of another process that recently used the requester's member ID; otherwise empty.
  */
 record PeerMessage(boolean isReply, long token, PeerState state, ListedHosts hosts, String twin) {
     static final int MAX_LENGTH = 8 << 10;
 
-    /** Frame length 0, Aeron's version 0, no flags, and the type. */
+    /** The Aeron header: frame length 0, version 0, no flags, and the extension type. */
     private static final long HEADER = HeaderFlyweight.HDR_TYPE_EXT;
 
     private static final int MAGIC = 0x53_54_50_31;
@@ -61,7 +61,7 @@ record PeerMessage(boolean isReply, long token, PeerState state, ListedHosts hos
         return ByteBuffer.wrap(bytes.toByteArray());
     }
 
-    /** Null if the bytes are not such a message. */
+    /** Decodes a message, or returns null if the bytes are not a valid one. */
     @SuppressWarnings("EnumOrdinal")
     static @Nullable PeerMessage decode(final byte[] bytes, final int length) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes, 0, length))) {

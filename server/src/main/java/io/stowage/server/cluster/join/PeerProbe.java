@@ -18,7 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the other members for their state, and keeps the last reply of each. One thread asks; any thread may read. */
+/**
+ * Queries the other members for their state, and keeps the last reply of each. One thread queries; any thread may read.
+ */
 final class PeerProbe implements AutoCloseable {
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -32,7 +34,10 @@ final class PeerProbe implements AutoCloseable {
     /** A token is the time of its query plus this, so a delayed reply, or one meant for an earlier process, is never current. */
     private final long tokenOffset = new SecureRandom().nextLong();
 
-    /** Sends from the member's own address, by which the others tell it from a twin. */
+    /**
+     * Binds to the member's own address, by which the others distinguish it from another process with the same member
+     * ID.
+     */
     PeerProbe(final MemberEndpoints members, final int self, final MemberNames names, final long maxAgeNs)
             throws IOException {
         this.others = members.without(self);
@@ -91,7 +96,7 @@ final class PeerProbe implements AutoCloseable {
         return socket.getLocalAddress();
     }
 
-    /** The replies to recent queries. */
+    /** Returns the replies to recent queries. */
     List<PeerMessage> replies() {
         return replies.values().stream().filter(this::isCurrent).toList();
     }
@@ -100,12 +105,12 @@ final class PeerProbe implements AutoCloseable {
         return replies().stream().map(PeerMessage::state).toList();
     }
 
-    /** The last state of each member that has ever replied. */
+    /** Returns the last state of each member that has ever replied. */
     List<PeerState> lastKnown() {
         return replies.values().stream().map(PeerMessage::state).toList();
     }
 
-    /** The address of another process that runs as this member. */
+    /** Returns the address of another process that runs as this member, if a peer reports one. */
     Optional<String> twin() {
         return replies().stream()
                 .map(PeerMessage::twin)

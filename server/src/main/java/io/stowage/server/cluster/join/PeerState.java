@@ -20,16 +20,16 @@ record PeerState(
         long votedTerm) {
     /** Members exchange the ordinals, so the order is fixed. */
     enum Activity {
-        /** It may not vote yet. */
+        /** The member may not vote yet. */
         WAITING,
-        /** It may vote, and is loading its snapshot. */
+        /** The member may vote, and is loading its snapshot. */
         STARTING,
         ELECTING,
         FOLLOWING,
         LEADING
     }
 
-    /** Whether it proves that the cluster has been formed. */
+    /** Returns whether this state proves that the cluster has already been formed. */
     boolean hasHistory() {
         return term != LogState.NO_TERM || condition == Condition.UNUSABLE;
     }
@@ -50,7 +50,10 @@ record PeerState(
         return term != other.term ? term > other.term : logEnd > other.logEnd;
     }
 
-    /** An empty member knows only the UUID from its configuration. */
+    /**
+     * Returns whether both members belong to the same cluster. If either is empty, only the configured UUIDs can be
+     * compared.
+     */
     boolean isOfSameCluster(final PeerState other) {
         return (condition == Condition.EMPTY || other.condition == Condition.EMPTY)
                 ? identity.cluster().equals(other.identity.cluster())

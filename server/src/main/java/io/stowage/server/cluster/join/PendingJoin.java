@@ -81,7 +81,7 @@ final class PendingJoin {
         }
     }
 
-    /** What the member waits for. Any thread. */
+    /** Returns what the member is waiting for. Thread-safe. */
     String awaited() {
         return awaited;
     }
@@ -99,7 +99,8 @@ final class PendingJoin {
                     return true;
                 }
                 case JoinRules.Fetch leader -> {
-                    // Until then, the leader may still count the previous process of this member in its majority.
+                    // For one election timeout, the leader may still count this member's previous process in its
+                    // majority.
                     if (System.nanoTime() - startNs > ctx.elections().electionTimeoutNs() && fetch(leader, task)) {
                         return true;
                     }
@@ -157,7 +158,10 @@ final class PendingJoin {
         }
     }
 
-    /** The copy needs only the operator's secret. A member with a wrong secret of its own would join, and fail in a later election. */
+    /**
+     * Throws if the source member rejects this member's secret. The copy itself needs only the operator's secret, so a
+     * member with a wrong secret would otherwise join, and fail in a later election.
+     */
     private void requireAcceptedSecret(final int source) {
         if (ctx.canProveItself()
                 && RecordedLog.rejects(
@@ -204,8 +208,8 @@ final class PendingJoin {
     }
 
     /**
-     * The copy is made beside the member's own log, and a small disk cannot hold both. A majority confirms the leader without this member, so
-     * its own log has nothing that the cluster needs.
+     * Deletes the member's own log if the disk cannot hold both it and the copy. This is safe: a majority confirms the
+     * leader without this member, so its log has nothing that the cluster needs.
      */
     private void makeSpace() throws IOException {
         final long freeBytes = ctx.directory().toFile().getUsableSpace();
@@ -224,7 +228,10 @@ final class PendingJoin {
         }
     }
 
-    /** False if the leader was not confirmed throughout the copy. */
+    /**
+     * Copies the leader's snapshot and log. Returns false if the task ends or the leader does not stay confirmed
+     * throughout.
+     */
     private boolean copy(final StagedCopy staged, final JoinRules.Fetch leader, final PeriodicTask task)
             throws IOException {
         final LogCopySource source = new LogCopySource(

@@ -12,7 +12,10 @@ final class ReportedPositions {
         this.members = members;
     }
 
-    /** Aeron has no accessor for them. If another version renames these fields, no member starts. */
+    /**
+     * Gets the module's positions by reflection, because Aeron has no accessor. If another Aeron version renames these
+     * fields, no member starts.
+     */
     static ReportedPositions of(final ConsensusModule module) {
         return new ReportedPositions((ClusterMember[]) field(field(module, "conductor"), "activeMembers"));
     }

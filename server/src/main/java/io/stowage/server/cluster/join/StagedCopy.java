@@ -21,7 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
 
-/** A copy of the leader's snapshot and log, which is made beside a member's own and then replaces them. */
+/** A copy of the leader's snapshot and log, which is made in a staging directory and then replaces a member's own. */
 public final class StagedCopy {
     private static final int QUERY_ROUNDS = 10;
 
@@ -68,7 +68,9 @@ public final class StagedCopy {
         }
     }
 
-    /** A crash at any step leaves the old log, an empty member, or the new log. */
+    /**
+     * Replaces the member's log with the copy. A crash at any step leaves the old log, an empty member, or the new log.
+     */
     void install(final ClusterIdentity identity, final long votedTerm, final ListedHosts hosts) throws IOException {
         TermHistory.complete(staged);
         identity.write(staged);

@@ -51,23 +51,32 @@ final class TermGuard {
     private long reviewedSinceNs;
     private long unopposedAtNs = System.nanoTime();
 
-    /** After {@code settleNs}, a ballot has ended and all current replies are newer than it. */
+    /**
+     * Creates the guard. {@code settleNs} must be long enough for a ballot to end, and for all current peer replies to
+     * be newer than it.
+     */
     TermGuard(final long settleNs) {
         this.settleNs = settleNs;
     }
 
-    /** Before the first consensus module starts. It is not stored for whom the member voted, so it may have been another. */
+    /**
+     * Sets the stored term of the member's last vote, before the first consensus module starts. The candidate is not
+     * stored, so the vote is assumed to have been for another member.
+     */
     void onStart(final long storedTerm) {
         votedTerm = storedTerm;
         oldestTermToFollow.set(storedTerm);
     }
 
-    /** A consensus module has been started. */
+    /** Sets the member positions of a newly started consensus module. */
     void onLaunch(final ReportedPositions reported) {
         positions = reported;
     }
 
-    /** Called in each duty cycle of the consensus module. It allocates nothing. */
+    /**
+     * Tracks the terms in which this member leads and votes, in each duty cycle of the consensus module. Does not
+     * allocate.
+     */
     void observe(final ConsensusModule.Context module) {
         final long step = module.electionStateCounter().getPlain();
         final boolean isClosed = step == ElectionState.CLOSED.code();
@@ -87,7 +96,7 @@ final class TermGuard {
             ledTerm = votedTerm;
         }
         final long stored = module.nodeStateFile().candidateTerm().candidateTermId();
-        // Its own failed candidacy elects nobody.
+        // This member's own failed candidacy elects no leader, so it does not count.
         if (stored != votedTerm && step >= ElectionState.FOLLOWER_BALLOT.code()) {
             oldestTermToFollow.set(stored);
         }

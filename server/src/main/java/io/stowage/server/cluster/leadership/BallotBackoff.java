@@ -23,14 +23,17 @@ public final class BallotBackoff {
         timeoutNs = firstNs;
     }
 
-    /** A callback for each duty cycle of a consensus module, whose election reads the timeout from this context whenever it needs it. */
+    /**
+     * Returns a callback for each duty cycle of a consensus module. It updates the timeout in the module's context,
+     * from which the election reads it each time.
+     */
     public static LongConsumer of(final ConsensusModule.Context module, final ElectionContext elections) {
         final BallotBackoff backoff =
                 new BallotBackoff(elections.candidateTimeoutNs(), elections.longestCandidateTimeoutNs());
         return time -> module.electionTimeoutNs(backoff.timeoutNs(ElectionState.get(module.electionStateCounter())));
     }
 
-    /** The timeout from now on, given the current step of the election. */
+    /** Returns the timeout to use in the given election state. */
     private long timeoutNs(final ElectionState step) {
         if (step == ElectionState.CLOSED) {
             timeoutNs = firstNs;
@@ -43,7 +46,10 @@ public final class BallotBackoff {
         return step == ElectionState.FOLLOWER_BALLOT ? 2 * timeoutNs : timeoutNs;
     }
 
-    /** Voters back off too, or they would give up on a slow candidate and stand against it. */
+    /**
+     * Returns whether a ballot has just failed, for a candidate or a voter. Voters back off too, or they would give up
+     * on a slow candidate and run against it.
+     */
     private boolean hasBallotFailed(final ElectionState step) {
         return step == ElectionState.CANVASS
                 ? last == ElectionState.CANDIDATE_BALLOT || last == ElectionState.FOLLOWER_BALLOT

@@ -12,9 +12,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * Counters of a consensus module, in a mapping of their own. The module's own counters go with its Aeron client, which ends by
- * itself where the machine stood still for too long: who reads them then takes the whole process down. These can be read for ever;
- * of a module that is gone they say nothing of use. Any thread.
+ * Gives access to a consensus module's counters through a separate memory mapping. The module's own mapping is removed
+ * with its Aeron client, which closes itself after a long pause, and reading it then would crash the process. These
+ * counters are always safe to read, but meaningless once the module has closed. Thread-safe.
  */
 final class ConsensusCounters {
     private final AtomicCounter commitPosition;
@@ -32,7 +32,7 @@ final class ConsensusCounters {
         role = new AtomicCounter(values, module.clusterNodeRoleCounter().id());
     }
 
-    /** Those of a module that runs. The mapping goes when nobody refers to them any more. */
+    /** Maps the counters of a running module. The mapping is released by garbage collection. */
     static ConsensusCounters of(final ConsensusModule.Context module) {
         final MappedByteBuffer cnc = IoUtil.mapExistingFile(
                 CommonContext.newCncFile(module.aeronDirectoryName()), CncFileDescriptor.CNC_FILE);
@@ -40,12 +40,12 @@ final class ConsensusCounters {
                 CncFileDescriptor.createCountersValuesBuffer(cnc, CncFileDescriptor.createMetaDataBuffer(cnc)), module);
     }
 
-    /** How far the log is agreed on, bytes. */
+    /** Returns the commit position of the replicated log, in bytes. */
     long commitPosition() {
         return commitPosition.get();
     }
 
-    /** Snapshots that the module has finished. */
+    /** Returns the number of snapshots that the module has completed. */
     long snapshots() {
         return snapshots.get();
     }
@@ -54,19 +54,19 @@ final class ConsensusCounters {
         return role.get() == Cluster.Role.LEADER.code() && !isElecting();
     }
 
-    /** Whether the members elect a leader. */
+    /** Returns whether an election is in progress. */
     boolean isElecting() {
         return election.get() != ElectionState.CLOSED.code();
     }
 
-    /** Where the module stands in an election; CLOSED: in none. */
+    /** Returns the module's election state, which is CLOSED outside elections. */
     ElectionState electionStep() {
         final long code = election.get();
-        // The counter of a module that is gone may be another one's by now.
+        // The counter of a closed module may have been reused.
         return code >= 0 && code <= ElectionState.CLOSED.code() ? ElectionState.get(code) : ElectionState.INIT;
     }
 
-    /** Asks the module for something; false where it is busy with something else. */
+    /** Requests a control action, such as a snapshot. Returns false if the module is busy with another. */
     boolean toggle(final ClusterControl.ToggleState wanted) {
         return wanted.toggle(control);
     }

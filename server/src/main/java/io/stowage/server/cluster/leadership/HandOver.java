@@ -5,33 +5,35 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
- * The state machine of a hand-over. The service ({@link LeadershipControl}) asks, the host ({@link HandOverHost}) looks whether another member
- * can lead, the service answers who wanted it, the host goes.
+ * The state machine of a leadership transfer. The service ({@link LeadershipControl}) requests it, the host
+ * ({@link HandOverHost}) checks that another member can lead, the service replies to the requester, and the host leaves
+ * the cluster temporarily.
  *
  * <pre>
- *  NONE --ask--&gt; ASKED --grant--&gt; GRANTED --conclude--&gt; LEAVING --end--&gt; NONE
- *                  +--refuse--&gt; REFUSED --conclude--&gt; NONE      GRANTED --expire--&gt; NONE
+ *  NONE --request--&gt; REQUESTED --grant--&gt; GRANTED --conclude--&gt; LEAVING --end--&gt; NONE
+ *                      +--refuse--&gt; REFUSED --conclude--&gt; NONE      GRANTED --expire--&gt; NONE
  *  any but LEAVING --withdraw--&gt; NONE
  *  any --resign--&gt; LEAVING
  * </pre>
  *
- * <p>An operator asks once, and gets the answer. Maintenance waits for no answer: it {@linkplain #want wants}, and asks again as long as nothing
- * has come of it, whether too few others were there, an operator's question was before it, or the service took too long.
+ * <p>An operator's request is tried once and gets a reply. A transfer for maintenance is {@linkplain #want scheduled}
+ * instead, and retried if too few members were reachable, an operator's request came first, or the service took too
+ * long.
  *
- * <p>Thread-safe: one thread of the service, one of the host.
+ * <p>Safe for use by one service thread and one host thread.
  */
 public final class HandOver {
-    /** How far it has come. */
+    /** The progress of a transfer. */
     enum Stage {
-        /** Nobody wants it. */
+        /** No transfer is in progress. */
         NONE,
-        /** The service asks the host. */
+        /** The service has requested a transfer, and waits for the host's decision. */
         ASKED,
         /** Another member can lead. */
         GRANTED,
         /** No other member can lead. */
         REFUSED,
-        /** The answer was sent; the host takes this member out of the cluster for a while. */
+        /** The host is taking this member out of the cluster temporarily. Any reply has been sent. */
         LEAVING
     }
 
@@ -41,7 +43,7 @@ public final class HandOver {
     private volatile int membersNeeded;
     private volatile int membersHeard;
 
-    // What maintenance wants; the service's thread alone looks at it.
+    // The state of a transfer for maintenance. Confined to the service thread.
     private boolean isWanted;
     private boolean hasTried;
     private long triedNs;
@@ -50,18 +52,21 @@ public final class HandOver {
         return stage.get();
     }
 
-    /** By the service. False where one is under way. */
+    /** Requests a transfer, or returns false if one is in progress. Called by the service. */
     boolean ask() {
         return stage.compareAndSet(Stage.NONE, Stage.ASKED);
     }
 
-    /** By the service: maintenance wants a hand-over, until there is one or it is withdrawn. */
+    /** Schedules a transfer for maintenance, to be retried until it succeeds or is withdrawn. Called by the service. */
     void want() {
         isWanted = true;
         hasTried = false;
     }
 
-    /** By the service, in every turn: asks for maintenance where that is due, and tells whether it did. */
+    /**
+     * Requests the scheduled transfer if an attempt is due, and returns whether it did. Called by the service in each
+     * duty cycle.
+     */
     boolean askIfWanted(final long nowNs, final BooleanSupplier isStillWanted) {
         if (!isWanted || stage() != Stage.NONE || (hasTried && nowNs - triedNs < RETRY_INTERVAL_NS)) {
             return false;
@@ -75,46 +80,52 @@ public final class HandOver {
         return true;
     }
 
-    /** By the host: another member can lead. */
+    /** Grants the request, because another member can lead. Called by the host. */
     void grant() {
         stage.compareAndSet(Stage.ASKED, Stage.GRANTED);
     }
 
-    /** By the host: this member is unfit to lead. The service is not asked, because it may be waiting for the disk. */
+    /**
+     * Forces a transfer, because this member is unfit to lead. Called by the host. It bypasses the service, which may
+     * be blocked on the disk.
+     */
     void resign() {
         stage.set(Stage.LEAVING);
     }
 
-    /** By the host: too few others are there. */
+    /** Refuses the request, because too few other members are reachable. Called by the host. */
     void refuse(final int needed, final int heard) {
         membersNeeded = needed;
         membersHeard = heard;
         stage.compareAndSet(Stage.ASKED, Stage.REFUSED);
     }
 
-    /** Other members that it takes to elect a leader, once it was refused. */
+    /** Returns how many other members are needed to elect a leader. Valid after a refusal. */
     int membersNeeded() {
         return membersNeeded;
     }
 
-    /** Other members that were heard of, once it was refused. */
+    /** Returns how many other members were reachable. Valid after a refusal. */
     int membersHeard() {
         return membersHeard;
     }
 
-    /** By the service: whoever asked was answered. */
+    /**
+     * Proceeds with a granted transfer or clears a refused one. Called by the service after it has replied to the
+     * requester.
+     */
     void conclude() {
         if (!stage.compareAndSet(Stage.GRANTED, Stage.LEAVING)) {
             stage.compareAndSet(Stage.REFUSED, Stage.NONE);
         }
     }
 
-    /** By the host: the service has not answered in time, as if it had not asked. */
+    /** Cancels a granted transfer that the service has not concluded in time. Called by the host. */
     void expire() {
         stage.compareAndSet(Stage.GRANTED, Stage.NONE);
     }
 
-    /** By the service: it leads no longer, there is nothing to hand over. */
+    /** Cancels any pending transfer, because this member is no longer the leader. Called by the service. */
     void withdraw() {
         isWanted = false;
         final Stage before = stage.get();
@@ -123,7 +134,7 @@ public final class HandOver {
         }
     }
 
-    /** By the host: this member is back. */
+    /** Completes the transfer once this member has rejoined. Called by the host. */
     void end() {
         stage.compareAndSet(Stage.LEAVING, Stage.NONE);
     }

@@ -25,10 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The host's side of a {@link HandOver}: takes a leader out of the cluster, waits until another member leads, and brings it back as a
- * follower. Only where the leader hears of so many others that they can elect without it. Aeron Cluster knows no other way: whom
- * they elect cannot be chosen. In the same way it takes out and brings back a member that is stuck while it joins ({@link JoinWatch}).
- * It begins a handover itself if the leader is unfit ({@link LeaderFitness}). A thread of its own, which sleeps.
+ * Carries out a {@link HandOver} on its own thread: takes the leader out of the cluster, waits until another member
+ * leads, and rejoins as a follower. It does so only if enough other members are reachable to elect a leader. Aeron
+ * Cluster offers no direct transfer, so the successor cannot be chosen.
+ *
+ * <p>It also starts a transfer if the leader is unfit ({@link LeaderFitness}), and makes a member that is stuck in an
+ * election leave and rejoin ({@link JoinWatch}).
  */
 public final class HandOverHost implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(HandOverHost.class);
@@ -79,12 +81,12 @@ public final class HandOverHost implements AutoCloseable {
     }
 
     /**
-     * Waits for a service that wants to hand over.
+     * Starts the thread that handles transfer requests.
      *
-     * @param core       to be taken out, and brought back.
-     * @param failed     told what went wrong on the way, which ends the member.
-     * @param terminated told that the member ended by it.
-     * @return to be closed before the core.
+     * @param core the part of the member that leaves and rejoins.
+     * @param failed receives any error, which is fatal for the member.
+     * @param terminated runs when the member has stopped because of an error.
+     * @return the running instance, to be closed before the core.
      */
     public static HandOverHost start(
             final ClusterMemberContext ctx,
@@ -169,7 +171,10 @@ public final class HandOverHost implements AutoCloseable {
         terminated.run();
     }
 
-    /** Followers are heard of several times in that time, and one that is about to come back may do so. */
+    /**
+     * Waits up to the query timeout for enough followers to elect a leader, and returns whether they are reachable.
+     * Followers report several times in that period, and one that is rejoining can finish.
+     */
     private boolean canOthersElect() {
         others.forget();
         return await(() -> others.heard() >= membersNeeded, ctx.elections().queryTimeoutNs());
@@ -214,7 +219,10 @@ public final class HandOverHost implements AutoCloseable {
                 isLed ? "another member is the leader" : "no other leader was seen in that time");
     }
 
-    /** Back too early, this member would be elected again: nobody's log is longer than that of the last leader. */
+    /**
+     * Waits until another member leads, and returns false on timeout. If it rejoined earlier, this member would be
+     * re-elected, because no log is longer than the last leader's.
+     */
     private boolean awaitSuccessor() {
         final Aeron aeron = connect();
         try {
@@ -239,8 +247,9 @@ public final class HandOverHost implements AutoCloseable {
     }
 
     /**
-     * Asks the others for a session, a step at a time, and shows no credentials: followers send the question on to the leader, and only a leader
-     * refuses. Nothing of it gets into the log. A follower that knows no leader yet makes it begin anew.
+     * Advances a probe for a leader among the other members, and returns whether it found one. The probe requests a
+     * session without credentials: followers redirect it, and only a leader rejects it. Nothing is written to the log.
+     * The probe restarts if a follower knows no leader yet.
      */
     private boolean hearsOfLeader(final Aeron aeron) {
         try {
@@ -267,8 +276,8 @@ public final class HandOverHost implements AutoCloseable {
     }
 
     /**
-     * Whether the media driver has let go of the consensus module that this member had: it looks after what clients leave behind once
-     * a second, and until then there is no place for the next one.
+     * Returns whether the media driver has released this member's previous consensus module. The driver cleans up once
+     * a second, and no new module can start before that.
      */
     private static boolean isWayBackFree(final Aeron aeron) {
         return ClusterCounters.find(
@@ -278,7 +287,7 @@ public final class HandOverHost implements AutoCloseable {
                 == Aeron.NULL_VALUE;
     }
 
-    /** False where it did not happen in time, or this is closed. */
+    /** Waits for a condition. Returns false on timeout, or if the thread is being stopped. */
     private boolean await(final BooleanSupplier condition, final long timeoutNs) {
         final long deadlineNs = System.nanoTime() + timeoutNs;
         boolean isMet = condition.getAsBoolean();
@@ -288,7 +297,7 @@ public final class HandOverHost implements AutoCloseable {
         return isMet;
     }
 
-    /** Gives a hand-over at hand up, and waits for the thread. */
+    /** Abandons any transfer in progress, and waits for the thread to end. */
     @Override
     public void close() {
         task.close(CLOSE_TIMEOUT_MS);

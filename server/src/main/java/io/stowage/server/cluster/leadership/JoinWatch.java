@@ -6,31 +6,35 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices a member that gets nowhere in an election. Aeron Cluster has no time limit where it waits for the service, as for a snapshot
- * that a member meets while it catches up.
+ * Detects a member that makes no progress in an election. Aeron Cluster has no timeout while it waits for the service,
+ * for example at a snapshot during catch-up.
  *
- * <p>A member begins again if it follows a known leader, or has won a ballot and waits for its followers to copy the log: Aeron never
- * leaves that step if they elect another leader meanwhile. The member keeps its log and its vote, as in any restart.
- * Each time it gets twice as long, so a step that is merely slow ends one day. Belongs to one thread.
+ * <p>The member should rejoin if it is stuck following a known leader, or has won a ballot and waits for its followers
+ * to copy the log: Aeron never leaves that state if they elect another leader meanwhile. The member keeps its log and
+ * vote, as in any restart. The timeout doubles each time, so that a step that is merely slow eventually completes. Not
+ * thread-safe.
  */
 final class JoinWatch {
     enum Verdict {
         WAIT,
-        /** Say where the member stands. */
+        /** Log a warning with the member's election state. */
         REPORT,
         BEGIN_AGAIN
     }
 
-    /** In election timeouts. */
+    /** The time without progress before the first warning, in election timeouts. */
     private static final int REPORT_AFTER = 10;
 
     private static final int BEGIN_AGAIN_AFTER = 30;
 
-    /** Not the copying of earlier terms: no position shows its progress, and it has time limits of its own. */
+    /**
+     * The follower states in which a stall leads to a rejoin. Replication of earlier terms is excluded: no position
+     * shows its progress, and it has its own timeouts.
+     */
     private static final Set<ElectionState> FOLLOWING =
             EnumSet.range(ElectionState.FOLLOWER_REPLAY, ElectionState.FOLLOWER_READY);
 
-    /** Of a longer pause between two looks the whole process stood still. */
+    /** The most time counted between two checks. A longer gap means that the whole process was paused. */
     private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final long timeoutNs;
@@ -48,7 +52,11 @@ final class JoinWatch {
         forget();
     }
 
-    /** @param progress a figure that changes while the member gets on. */
+    /**
+     * Updates the stall timers, and returns the action to take.
+     *
+     * @param progress any number that changes while the member makes progress.
+     */
     Verdict look(final ElectionState step, final long progress, final long nowNs) {
         final long passedNs = Math.min(nowNs - lastLookNs, LONGEST_PAUSE_NS);
         lastLookNs = nowNs;
@@ -74,7 +82,7 @@ final class JoinWatch {
         return Verdict.WAIT;
     }
 
-    /** For how long it has got nowhere. */
+    /** Returns how long the member has made no progress. */
     long stoodSeconds() {
         return TimeUnit.NANOSECONDS.toSeconds(stoodNs);
     }

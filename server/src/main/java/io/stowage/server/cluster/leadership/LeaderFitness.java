@@ -7,14 +7,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a leader hands over because of its disk or its certificate. It does so only if a majority is fit without it, by a margin,
- * so a fault that all members share moves nothing. Single-threaded.
+ * Decides whether a leader should transfer leadership because of its disk or certificate. It should only if a majority
+ * without it is clearly fitter, so that a fault common to all members causes no transfer. Not thread-safe.
  */
 final class LeaderFitness {
     /** A disk whose flush takes this long is unresponsive. */
     static final long HUNG_MICROS = TimeUnit.SECONDS.toMicros(5);
 
-    /** Time for the others to report the same fault. */
+    /** How long a fault must persist, which gives the other members time to report the same fault. */
     static final long CONFIRM_NS = TimeUnit.SECONDS.toNanos(3);
 
     static final long FIRST_BACKOFF_NS = TimeUnit.SECONDS.toNanos(30);
@@ -56,7 +56,7 @@ final class LeaderFitness {
         this.membersNeeded = membersNeeded;
     }
 
-    /** The fault for which to hand over now; null: none. Call it regularly, on followers too. */
+    /** Returns the fault for which to transfer leadership now, or null. Call it regularly, also on followers. */
     @Nullable
     Fault check(final boolean isLeading, final List<MemberStatus> members, final long nowNs, final long nowMs) {
         final MemberStatus own = own(members);
@@ -69,7 +69,10 @@ final class LeaderFitness {
         return nowNs - confirmingSinceNs >= CONFIRM_NS ? fault : null;
     }
 
-    /** Disks that are slow only under a leader's load would pass the leadership round. So a disk that recovers and relapses waits longer each time. */
+    /**
+     * Records a transfer, and doubles the backoff if a slow disk has recovered and relapsed. Otherwise, disks that are
+     * slow only under a leader's load would cause endless transfers.
+     */
     void onHandOver(final Fault fault, final long nowNs) {
         isConfirming = false;
         if (fault == Fault.DISK_SLOW) {

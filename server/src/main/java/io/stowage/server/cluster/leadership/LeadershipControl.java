@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The service's side of a {@link HandOver}: begins one on an operator's word or for the maintenance of this member's node, and answers the
- * operator. All members see the command in the log; the leader alone acts. No state changes, nothing is journaled. Belongs to the service's
- * thread.
+ * The service's side of a {@link HandOver}: requests a transfer on an operator's command or when this member's node
+ * enters maintenance, and replies to the operator. All members see the command in the log, but only the leader acts. It
+ * changes no state and is not journaled. Confined to the service thread.
  */
 public final class LeadershipControl {
     private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(MemberControlDecoder.class);
@@ -34,7 +34,7 @@ public final class LeadershipControl {
     private final ClusterReplies replies;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MemberControlDecoder control = new MemberControlDecoder();
-    /** Made once: it is passed in every turn of the service. */
+    /** Cached to avoid an allocation in each duty cycle. */
     private final BooleanSupplier stillWanted = this::isStillWanted;
 
     private long askingSession = NOBODY;
@@ -53,11 +53,11 @@ public final class LeadershipControl {
         this.engine = engine;
         this.sessions = sessions;
         this.replies = replies;
-        // A member that comes back has a new service: what the one before wanted is done.
+        // A member that rejoins has a new service, so cancel any request of the previous one.
         handOver.withdraw();
     }
 
-    /** A {@code MemberControl}, which the screen has let through. */
+    /** Handles a validated {@code MemberControl}. Followers ignore it. */
     public void onCommand(final ClusterSession session, final DirectBuffer buffer, final int offset) {
         if (!replies.isLeading()) {
             return;
@@ -101,26 +101,29 @@ public final class LeadershipControl {
         }
     }
 
-    /** An entry was applied. On the hot path. */
+    /** Schedules a transfer if the entry just applied put the leader's node into maintenance. On the hot path. */
     public void onApplied(final DirectBuffer buffer, final int offset, final int length) {
         if (replies.isLeading() && maintenance.wantsToYield(engine, buffer, offset, length)) {
             want("its node enters maintenance");
         }
     }
 
-    /** This member was elected. */
+    /** Called when this member is elected. Schedules a transfer if its node is in maintenance. */
     public void lead() {
         if (maintenance.wantsToYield(engine)) {
             want("it was elected while its node is in maintenance");
         }
     }
 
-    /** This member leads no longer: nobody is answered. */
+    /** Called when this member loses leadership. Cancels any pending transfer without a reply. */
     public void follow() {
         handOver.withdraw();
     }
 
-    /** Asks for maintenance, and answers what the host has decided: 1 if there was something to answer. */
+    /**
+     * Requests a scheduled transfer when due, and replies to the operator once the host has decided. Returns 1 if there
+     * was a decision, otherwise 0.
+     */
     public int work(final long nowNs) {
         if (handOver.askIfWanted(nowNs, stillWanted)) {
             askingSession = NOBODY;

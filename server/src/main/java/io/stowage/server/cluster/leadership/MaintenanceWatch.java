@@ -13,9 +13,9 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells when a leader must let another member lead because the node on which it stands is in maintenance: when an operator or a hold puts the
- * node into it, and when the member is elected meanwhile; this only once, for else members that all stand on such nodes would pass
- * the leadership round for ever. Belongs to the service's thread of the moment.
+ * Decides when a leader should transfer leadership because its node is in maintenance: when an operator or a stop lock
+ * starts the maintenance, and when the member is elected during it. The latter applies only once, or members whose
+ * nodes are all in maintenance would transfer leadership forever. Confined to the current service thread.
  */
 public final class MaintenanceWatch {
     private static final int LEAST_BLOCK_LENGTH = FirstBlock.length(MaintenanceDecoder.class);
@@ -31,10 +31,10 @@ public final class MaintenanceWatch {
     private long yieldedToOwner;
 
     /**
-     * Of one member, however often it joins.
+     * Creates the watch, which a member keeps across rejoins.
      *
-     * @param node name or id of the node on which it stands; empty: the one whose data IP is the member's address.
-     * @param own  address of the member. What all machines call their own tells none from another, and nothing is watched by it.
+     * @param node the name or ID of the member's node; empty for the node whose data IP is the member's address.
+     * @param own the member's address. A loopback or wildcard address identifies no node, and is ignored.
      */
     public MaintenanceWatch(final String node, final @Nullable InetAddress own) {
         this.node = node;
@@ -53,7 +53,7 @@ public final class MaintenanceWatch {
                 : node.equals(name) || node.equals(Integer.toUnsignedString(id));
     }
 
-    /** Whether an entry that was applied a moment ago has put this member's node into maintenance. */
+    /** Returns whether the entry just applied has put this member's node into maintenance. */
     public boolean wantsToYield(final Engine engine, final DirectBuffer buffer, final int offset, final int length) {
         final int template = isBlind() ? 0 : Engine.templateId(buffer, offset, length);
         if (template == CheckStopDecoder.TEMPLATE_ID) {
@@ -71,7 +71,10 @@ public final class MaintenanceWatch {
                 && engine.isInMaintenance((id, name, ipHigh, ipLow) -> id == named && isOwn(id, name, ipHigh, ipLow));
     }
 
-    /** A hold is repeated every few seconds to renew it, and only its first entry counts. */
+    /**
+     * Returns whether a {@code CheckStop} newly holds this member's node in maintenance. The renewals that follow every
+     * few seconds do not count.
+     */
     private boolean isNewHold(final Engine engine, final DirectBuffer buffer, final int offset, final int length) {
         header.wrap(buffer, offset);
         if (header.blockLength() < CheckStopDecoder.BLOCK_LENGTH
@@ -88,7 +91,7 @@ public final class MaintenanceWatch {
         return isNew;
     }
 
-    /** Whether this member, which was elected a moment ago, should not be the leader. */
+    /** Returns whether this newly elected member should transfer leadership. */
     public boolean wantsToYield(final Engine engine) {
         if (!engine.isStarted()) {
             return false;
@@ -100,7 +103,7 @@ public final class MaintenanceWatch {
         return wantsTo;
     }
 
-    /** Whether this member's node is in maintenance. Looks at all nodes. */
+    /** Returns whether this member's node is in maintenance. Scans all nodes. */
     public boolean isOn(final Engine engine) {
         return engine.isInMaintenance(this::isOwn);
     }

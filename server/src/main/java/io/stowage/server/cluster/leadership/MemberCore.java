@@ -9,16 +9,16 @@ import io.stowage.server.lifecycle.ResourceStack;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What of a member takes part in the cluster: engine, journal, service and consensus module. It can leave and join again, each time
- * with an engine that is rebuilt from snapshot and log, while directory, media driver and archive stay.
+ * The restartable part of a member: engine, journal, service and consensus module. It can leave and rejoin the cluster,
+ * rebuilding the engine from snapshot and log, while the directory, media driver and archive stay open.
  *
- * <p>One thread at a time joins, leaves and closes; figures may be asked for by any thread at any time.
+ * <p>Only one thread at a time may join, leave or close. Any thread may call the getters.
  */
 public final class MemberCore implements AutoCloseable {
-    /** Opens what takes part, and keeps each part to be closed in the opposite order. */
+    /** Starts the components of the core. */
     @FunctionalInterface
     public interface Launcher {
-        /** Opens it: the consensus module, which is opened last. */
+        /** Opens the components and registers them for closing. Returns the consensus module, which is opened last. */
         ConsensusModule launch(ResourceStack opened);
     }
 
@@ -32,20 +32,21 @@ public final class MemberCore implements AutoCloseable {
         this.launcher = launcher;
     }
 
-    /** Whether it takes part, or is about to: its end would come unasked for. */
+    /** Returns whether the member has joined or is joining, in which case a termination is unexpected. */
     public boolean isIn() {
         return isIn;
     }
 
     /**
-     * Whether its consensus module has lost its media driver while it should take part: its agents end then, and not all of them say so.
+     * Returns whether the consensus module has unexpectedly lost its media driver. Its agents then end, and not all of
+     * them report it.
      */
     boolean hasEnded() {
         final Aeron current = aeron;
         return isIn && current != null && current.isClosed();
     }
 
-    /** Takes part. What was opened until something failed is closed again. */
+    /** Starts the components, which join the cluster. On failure, closes those already opened. */
     public void join() {
         isIn = true;
         final ResourceStack fresh = new ResourceStack();
@@ -61,7 +62,7 @@ public final class MemberCore implements AutoCloseable {
         }
     }
 
-    /** Takes part no longer: the others notice at once. */
+    /** Closes the components, which leaves the cluster. The other members notice immediately. */
     void leave() {
         isIn = false;
         counters = null;
@@ -75,37 +76,37 @@ public final class MemberCore implements AutoCloseable {
         }
     }
 
-    /** Position up to which the log is agreed on, bytes; 0 while it does not take part. */
+    /** Returns the commit position of the replicated log in bytes, or 0 while out of the cluster. */
     public long commitPosition() {
         final ConsensusCounters current = counters;
         return current == null ? 0 : current.commitPosition();
     }
 
-    /** Whether it leads or follows: it takes part, and its election is over. */
+    /** Returns whether the member is in the cluster and its election has ended. */
     public boolean hasLeader() {
         final ConsensusCounters current = counters;
         return current != null && !current.isElecting();
     }
 
-    /** Whether its consensus module leads, even if the service has not noticed. */
+    /** Returns whether the consensus module is the leader, even if the service has not noticed yet. */
     boolean isLeading() {
         final ConsensusCounters current = counters;
         return current != null && current.isLeading();
     }
 
-    /** Where it stands in an election; CLOSED: it leads or follows. */
+    /** Returns the election state: CLOSED for a leader or follower, and INIT while out of the cluster. */
     ElectionState electionStep() {
         final ConsensusCounters current = counters;
         return current == null ? ElectionState.INIT : current.electionStep();
     }
 
-    /** Snapshots that the consensus module has finished since this member joined. */
+    /** Returns the number of snapshots that the consensus module has completed since this member joined. */
     public long snapshotCount() {
         final ConsensusCounters current = counters;
         return current == null ? 0 : current.snapshots();
     }
 
-    /** Asks the consensus module for something; false where it is busy with something else, or does not take part. */
+    /** Requests a control action, such as a snapshot. Returns false if the consensus module is busy or not running. */
     public boolean toggle(final ClusterControl.ToggleState action) {
         final ConsensusCounters current = counters;
         return current != null && current.toggle(action);

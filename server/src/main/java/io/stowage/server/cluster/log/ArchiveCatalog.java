@@ -35,7 +35,7 @@ final class ArchiveCatalog {
     private final Map<Long, Recording> recordings = new TreeMap<>();
     private final Map<Long, Integer> offsets = new HashMap<>();
 
-    /** A catalog that is missing or unreadable has no recordings. */
+    /** Reads the catalog. One that is missing or has no valid header has no recordings. */
     ArchiveCatalog(final Path archive) throws IOException {
         file = archive.resolve(FILE);
         buffer = new UnsafeBuffer(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
@@ -95,7 +95,7 @@ final class ArchiveCatalog {
         }
     }
 
-    /** Durably makes a position the end of a recording, which is then no longer listed here. */
+    /** Durably truncates a recording and sets its stop position. This object then no longer lists it. */
     void stop(final Recording recording, final long position) throws IOException {
         recordings.remove(recording.id());
         recording.truncate(position);

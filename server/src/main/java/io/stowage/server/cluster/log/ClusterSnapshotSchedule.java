@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has all members save their state each time that so many bytes of log were applied since it was done last: a start then replays
- * no more than that, and whatever came since. Only the leader can ask for it. A thread of its own, which sleeps.
+ * Triggers a snapshot on all members whenever the log has grown by the snapshot interval, which bounds the replay at
+ * startup. Only the leader can trigger one. Runs on its own thread.
  */
 public final class ClusterSnapshotSchedule implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterSnapshotSchedule.class);
@@ -51,16 +51,17 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
     }
 
     /**
-     * Starts to look.
+     * Starts the schedule.
      *
-     * @param intervalBytes of log from one snapshot to the next.
-     * @param isWantedEarly whether a snapshot is needed to reclaim disk space, given the bytes of log since the last one.
-     * @param position      of the cluster's log, as far as this member has applied it.
-     * @param loaded        position in the log of the snapshot that this member began with.
-     * @param snapshots     that this member took part in since its start.
-     * @param takeSnapshot  asks for one; false where this member does not lead, or one is under way.
-     * @param errorHandler  told what went wrong; it is tried again.
-     * @return to be closed before the member.
+     * @param intervalBytes the log growth between snapshots.
+     * @param isWantedEarly tests whether a snapshot is needed to reclaim disk space, given the log growth since the
+     *     last one.
+     * @param position supplies the log position that this member has applied.
+     * @param loaded supplies the log position of the snapshot that this member started from.
+     * @param snapshots supplies the number of snapshots that this member has taken.
+     * @param takeSnapshot requests a snapshot; false if this member is not the leader or one is in progress.
+     * @param errorHandler receives errors, after which the schedule continues.
+     * @return the schedule, to be closed before the member.
      */
     public static ClusterSnapshotSchedule start(
             final long intervalBytes,
@@ -77,7 +78,10 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
         return schedule;
     }
 
-    /** A follower counts along, so that it need not begin anew when it leads. */
+    /**
+     * Requests a snapshot if one is due. Followers track the interval too, so that it does not restart after a
+     * failover.
+     */
     private void look() {
         final long now = position.getAsLong();
         if (snapshots.getAsLong() != snapshotsSeen) {
@@ -94,7 +98,10 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
         }
     }
 
-    /** Aeron Cluster ends a member whose snapshot does not fit. */
+    /**
+     * Returns whether the disk has space for a snapshot, and warns once if not. Aeron Cluster terminates a member whose
+     * snapshot does not fit.
+     */
     private boolean hasRoom() {
         final long freeBytes = disk.freeBytes();
         final long neededBytes = disk.neededForSnapshotBytes();

@@ -17,12 +17,15 @@ public final class LeaderSnapshot {
     private static final long PATIENCE_S = 60;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** What Aeron's tool says of a snapshot that has begun, and of one that was only asked for. */
+    /** Matches the output of Aeron's cluster tool when another snapshot is in progress or has been requested. */
     private static final Pattern UNDER_WAY = Pattern.compile("consensus module is SNAPSHOT|Failed to apply SNAPSHOT");
 
     private LeaderSnapshot() {}
 
-    /** A snapshot that is under way may lack what was done just before this command: another one follows it. */
+    /**
+     * Takes a snapshot and waits for it. If one is already in progress, takes another afterwards, because that one may
+     * lack the latest commands.
+     */
     public static void take(final Path member) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
         while (!tryToTake(member)) {
@@ -34,7 +37,7 @@ public final class LeaderSnapshot {
         }
     }
 
-    /** False where another one is under way. */
+    /** Takes a snapshot, or returns false if another is in progress. */
     private static boolean tryToTake(final Path member) {
         final long before = newest(member);
         final ByteArrayOutputStream words = new ByteArrayOutputStream();
@@ -46,7 +49,7 @@ public final class LeaderSnapshot {
             }
             throw new ServerException("the snapshot was not made: " + why);
         }
-        // The toggle that Aeron's tool waits for falls back after a snapshot that failed too.
+        // The control toggle that Aeron's tool waits for is also reset after a failed snapshot.
         if (newest(member) <= before) {
             throw new ServerException("the leader could not save its state; check the log of the member in " + member
                     + " and its free disk space, then try again");
@@ -54,7 +57,7 @@ public final class LeaderSnapshot {
         return true;
     }
 
-    /** Position of the leader's newest snapshot; -1: none. */
+    /** Returns the log position of the leader's newest snapshot, or -1 if there is none. */
     private static long newest(final Path member) {
         try (RecordingLog recordings =
                 new RecordingLog(member.resolve("cluster").toFile(), false)) {

@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * From where on other members need the log, as far as it can be known: the leader hears from each follower how far it has come; a
- * follower hears from nobody, and of one that does not run nobody knows what it will need. Any thread.
+ * Supplies the oldest log position that a live follower still needs. Only the leader knows the followers' positions,
+ * and members that are down are not considered. Thread-safe.
  */
 final class LivingMembers implements LongSupplier {
     private static final long QUERY_TIMEOUT_MS = 2_000;
@@ -19,13 +19,15 @@ final class LivingMembers implements LongSupplier {
     private final File clusterDirectory;
     private final BooleanSupplier isLeader;
 
-    /** The members as one of them knows them. */
     LivingMembers(final File clusterDirectory, final BooleanSupplier isLeader) {
         this.clusterDirectory = clusterDirectory;
         this.isLeader = isLeader;
     }
 
-    /** Least position of those that were heard lately; {@link LogPurge#UNBOUNDED} where this member cannot know. */
+    /**
+     * Returns the lowest log position of the followers that reported recently, or {@link LogPurge#UNBOUNDED} if none is
+     * known.
+     */
     @Override
     public long getAsLong() {
         final ClusterMembership membership =

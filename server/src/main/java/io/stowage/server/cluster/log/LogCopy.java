@@ -34,22 +34,22 @@ import org.agrona.concurrent.status.CountersReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy of a running cluster: its newest snapshot, and the log from there on, which it follows until it is closed. Made by Aeron's
- * {@link ClusterBackup} in a media driver and an archive of its own.
+ * Copies the newest snapshot of a running cluster and the log after it, and follows the log until closed. It uses
+ * Aeron's {@link ClusterBackup} with its own media driver and archive.
  *
  * <pre>
  *   TO/cluster   recording.log: which recordings are log and snapshots
  *   TO/archive   the recordings
  * </pre>
  *
- * as a member has them, so that a member can start with both. A folder that has a copy already is brought up to date. Everything
- * happens in {@link #work()}, on the caller's thread, but for the driver and the archive.
+ * <p>This is a member's layout, so a member can start from the copy. An existing copy is brought up to date. Apart from
+ * the driver and the archive, all work happens in {@link #work()}, on the caller's thread.
  */
 public final class LogCopy implements AutoCloseable {
-    /** Folder of what Aeron's consensus module remembers. */
+    /** The subdirectory for the state of Aeron's consensus module. */
     public static final String CLUSTER = "cluster";
 
-    /** Folder of the recordings. */
+    /** The subdirectory for the recordings. */
     public static final String ARCHIVE = "archive";
 
     public static final String LOCK = "copy.lock";
@@ -92,7 +92,7 @@ public final class LogCopy implements AutoCloseable {
         try {
             lock();
             aeronDirectory = opened.keep(OwnDriver.launch(this::adjust)).aeronDirectoryName();
-            // Where a copy before this one did not end in order.
+            // In case a previous copy did not shut down cleanly.
             stopOpenRecordings();
             opened.keep(Archive.launch(archiveContext()));
             backup = opened.keep(ClusterBackup.launch(backupContext()));
@@ -102,7 +102,7 @@ public final class LogCopy implements AutoCloseable {
         }
     }
 
-    /** Starts to copy. Throws {@link ServerException} where the folder cannot be written, or another copy is made there. */
+    /** Starts to copy. Throws {@link ServerException} if the directory is not writable or another copy is using it. */
     public static LogCopy start(final Path to, final LogCopySource source) {
         try {
             OwnerOnly.createFolder(to);
@@ -112,7 +112,10 @@ public final class LogCopy implements AutoCloseable {
         return new LogCopy(to, source);
     }
 
-    /** One step. Throws {@link ServerException} where it cannot go on. */
+    /**
+     * Runs one duty cycle, and returns the work count. Throws {@link ServerException} if the copy has failed or
+     * stalled.
+     */
     public int work() {
         final int workCount = backup.conductorAgentInvoker().invoke();
         if (target == UNKNOWN && isFollowing()) {
@@ -122,17 +125,17 @@ public final class LogCopy implements AutoCloseable {
         return workCount;
     }
 
-    /** Whether a member has agreed to serve the copy. */
+    /** Returns whether a member has agreed to serve the copy. */
     public boolean hasSource() {
         return events.hasSource();
     }
 
-    /** Whether all is there that the member had recorded when the copy of its log began. */
+    /** Returns whether the copy has everything that the source member had recorded when copying of its log began. */
     public boolean isComplete() {
         return target != UNKNOWN && position() >= target;
     }
 
-    /** Where it stands, for people. */
+    /** Returns a human-readable description of the progress. */
     public String words() {
         return switch (state()) {
             case SNAPSHOT_RETRIEVE -> "copying the newest snapshot from member " + events.sourceMember();
@@ -145,7 +148,7 @@ public final class LogCopy implements AutoCloseable {
         };
     }
 
-    /** What is there now. */
+    /** Returns what the copy currently holds. */
     public Contents contents() {
         try (AeronArchive archive = AeronArchive.connect(RecordedLog.localContext(aeronDirectory));
                 RecordingLog recordings = new RecordingLog(to.resolve(CLUSTER).toFile(), false)) {
@@ -186,7 +189,7 @@ public final class LogCopy implements AutoCloseable {
         return backup.context().liveLogPositionCounter().get();
     }
 
-    /** Grows with everything that is recorded here. */
+    /** Returns a progress indicator that grows with all data recorded by the copy. */
     private long recorded() {
         final CountersReader counters = backup.context().aeron().countersReader();
         final long[] sum = {0};
@@ -243,7 +246,7 @@ public final class LogCopy implements AutoCloseable {
         }
     }
 
-    /** A UDP port that is not in use at this moment. */
+    /** Returns a UDP port that is currently free. */
     private static int freePort(final String host) {
         try (DatagramChannel channel = DatagramChannel.open()) {
             channel.bind(new InetSocketAddress(HostPort.unbracketed(host), 0));
@@ -293,7 +296,8 @@ public final class LogCopy implements AutoCloseable {
                 .threadingMode(ArchiveThreadingMode.SHARED)
                 .idleStrategySupplier(IdleStrategyKind.BACKOFF::create)
                 .segmentFileLength(source.segmentBytes())
-                // A member that begins with it counts for the majority, whatever happens to the power.
+                // Flush all writes: a member that starts from this copy counts towards the majority, even after a power
+                // loss.
                 .fileSyncLevel(1)
                 .catalogFileSyncLevel(1)
                 .recordChecksum(Recording.CHECKSUM)
@@ -328,7 +332,7 @@ public final class LogCopy implements AutoCloseable {
                 .terminationHook(() -> hasEnded = true);
     }
 
-    /** For one thread each. */
+    /** Creates the operator's credentials. Each thread needs its own instance. */
     private CredentialsSupplier credentials() {
         final byte @Nullable [] secret = source.secrets().of(Role.OPERATOR);
         return ClusterCredentials.ofOperator(secret == null ? new byte[0] : secret);

@@ -6,9 +6,12 @@ import io.aeron.cluster.RecordingLog;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Who is copied, and what went wrong. Used by the thread that copies. */
+/** Records the source member and the failures of a log copy. Confined to the copying thread. */
 final class LogCopyEvents implements ClusterBackupEventsListener {
-    /** Two copies that ask at the same moment may be taken for each other, once or twice; a wrong secret is refused each time. */
+    /**
+     * Rejections before the secret counts as wrong. Two copies that authenticate simultaneously may be confused with
+     * each other once or twice.
+     */
     private static final int REFUSALS_BELIEVED = 3;
 
     private static final String REFUSED = "AUTHENTICATION_REJECTED";
@@ -54,7 +57,7 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
         return refusals >= REFUSALS_BELIEVED;
     }
 
-    /** Empty where nothing has failed. */
+    /** Returns the message of the last failure, or an empty string. */
     String lastFailure() {
         return lastFailure;
     }
@@ -63,7 +66,7 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
         return source().id();
     }
 
-    /** host:port of the archive that is copied. */
+    /** Returns the {@code host:port} of the source member's archive. */
     String sourceArchive() {
         return source().archiveEndpoint();
     }

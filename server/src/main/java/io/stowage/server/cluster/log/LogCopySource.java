@@ -6,15 +6,15 @@ import io.stowage.server.session.Secrets;
 import java.util.List;
 
 /**
- * Which cluster is copied, and what a copy needs to know of it.
+ * The cluster from which a log is copied, and how to connect to it.
  *
- * @param members      that are asked.
- * @param names        where the names lead by which the members tell of each other.
- * @param ofTheLeader  whether only the leader's log will do, which is never behind.
- * @param secrets      with that of an operator, unless the cluster asks for none.
- * @param host         address of this machine, as the members reach it.
- * @param segmentBytes length of the files in which the log is kept, at least a term of it.
- * @param timeoutNs    without any progress, nanoseconds.
+ * @param members the members to contact.
+ * @param names resolves the host names in the members' replies.
+ * @param ofTheLeader whether to copy only from the leader, whose log is never behind.
+ * @param secrets must include the operator's secret, if the cluster uses secrets.
+ * @param host this machine's address, as reachable from the members.
+ * @param segmentBytes the length of the copy's log files, at least the log's term length.
+ * @param timeoutNs how long the copy may make no progress before it fails.
  */
 public record LogCopySource(
         List<MemberEndpoints.Member> members,
@@ -24,7 +24,6 @@ public record LogCopySource(
         String host,
         int segmentBytes,
         long timeoutNs) {
-    /** Keeps what is given. */
     public LogCopySource {
         members = List.copyOf(members);
     }

@@ -68,7 +68,7 @@ public record LogFiles(Path directory) {
         Files.deleteIfExists(cluster().resolve(NodeStateFile.FILENAME));
     }
 
-    /** The last term in which the member voted; empty if that file is damaged. */
+    /** Returns the last term in which the member voted; empty if the node state file is damaged. */
     public OptionalLong votedTerm() throws IOException {
         if (!Files.exists(cluster().resolve(NodeStateFile.FILENAME))) {
             return OptionalLong.of(LogState.NO_TERM);

@@ -20,14 +20,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deletes from a member's archive what a restart does not need: old and unfinished snapshots, and the log before the oldest retained snapshot.
- * Single-threaded.
+ * Deletes from a member's archive what a restart does not need: old and unfinished snapshots, and the log before the
+ * oldest retained snapshot. Not thread-safe.
  *
- * <p>Entries of deleted snapshots stay in Aeron's recording log until the next start, which invalidates them. The archive refuses to delete what it
- * is sending to somebody.
+ * <p>Entries of deleted snapshots stay in Aeron's recording log until the next start, which invalidates them. The
+ * archive refuses to delete a recording that it is replaying.
  */
 final class LogPurge {
-    /** Position that holds nothing back. */
+    /** The position to pass when no other member needs any of the log. */
     static final long UNBOUNDED = Long.MAX_VALUE;
 
     private final Path directory;
@@ -35,11 +35,11 @@ final class LogPurge {
     private final long keepBytes;
 
     /**
-     * A retention rule.
+     * Creates a purge with the given retention policy.
      *
-     * @param directory     of the archive.
-     * @param keepSnapshots newest snapshots that stay, at least 1.
-     * @param keepBytes     of the log that stay although snapshots cover them.
+     * @param directory the archive directory.
+     * @param keepSnapshots the number of snapshots to retain, at least 1.
+     * @param keepBytes how much of the log to retain even if snapshots cover it.
      */
     LogPurge(final Path directory, final int keepSnapshots, final long keepBytes) {
         this.directory = directory;
@@ -50,12 +50,12 @@ final class LogPurge {
     /**
      * The result of a pass.
      *
-     * @param logStart         first position of the remaining log.
-     * @param removedBytes     of the log.
-     * @param removedSnapshots recordings of snapshots.
-     * @param isHeldBack       whether another member, or somebody who is being sent the log, needs more than the rule keeps.
-     * @param wantsSnapshot    whether space is still short, and a new snapshot would allow a file of the log to be deleted.
-     * @param snapshotBytes    size of the largest snapshot.
+     * @param logStart the first position of the remaining log.
+     * @param removedBytes the bytes of log deleted.
+     * @param removedSnapshots the number of snapshot recordings deleted.
+     * @param isHeldBack whether another member or a running replay prevented a deletion.
+     * @param wantsSnapshot whether space is still short, and a new snapshot would allow a log file to be deleted.
+     * @param snapshotBytes the size of the largest snapshot.
      */
     record Outcome(
             long logStart,
@@ -66,12 +66,12 @@ final class LogPurge {
             long snapshotBytes) {}
 
     /**
-     * One pass.
+     * Runs one purge pass.
      *
-     * @param needed         position from which another member needs the log; {@link #UNBOUNDED}: none does.
-     * @param shortfallBytes to be freed even against the rule, as far as the newest snapshot allows.
-     * @param isStarting     whether the consensus module has not started yet, so that no snapshot is in progress.
-     * @throws IOException if the archive cannot be flushed; nothing was deleted then.
+     * @param needed the position from which another member needs the log, or {@link #UNBOUNDED}.
+     * @param shortfallBytes the space to free regardless of the retention policy, as far as the newest snapshot allows.
+     * @param isStarting whether the consensus module has not started yet, so that no snapshot is in progress.
+     * @throws IOException if the archive cannot be flushed, in which case nothing was deleted.
      */
     Outcome run(
             final AeronArchive archive,
@@ -136,8 +136,8 @@ final class LogPurge {
     }
 
     /**
-     * With {@code journal.sync = process}, Aeron flushes the entry that names a snapshot, but not its recordings. A restart needs them, and a log
-     * that reaches the snapshot's position.
+     * Flushes the recordings of the retained snapshots and the log. With {@code journal.sync = process}, Aeron flushes
+     * only the entry that names a snapshot, but a restart needs its recordings and a log that reaches its position.
      */
     private void force(final List<Long> snapshots, final long log) throws IOException {
         final String ids = Stream.concat(snapshots.stream(), Stream.of(log))
@@ -164,7 +164,7 @@ final class LogPurge {
         }
     }
 
-    /** The bytes of each snapshot recording, by its ID; 0 while it is open. */
+    /** Returns the size in bytes of each snapshot recording, by ID. It is 0 while the recording is open. */
     private static Map<Long, Long> snapshotSizes(final AeronArchive archive) {
         final Map<Long, Long> sizes = new TreeMap<>();
         archive.listRecordings(

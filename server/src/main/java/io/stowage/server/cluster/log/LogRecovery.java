@@ -147,7 +147,9 @@ public final class LogRecovery {
                 cause == null ? "" : cause);
     }
 
-    /** The positions of the snapshots whose two parts, the engine's and the consensus module's, are undamaged. */
+    /**
+     * Returns the positions of the snapshots whose two parts, the engine's and the consensus module's, are undamaged.
+     */
     private NavigableSet<Long> readablePositions(final List<Entry> snapshots) throws IOException {
         final Set<Long> withOnePart = new HashSet<>();
         final NavigableSet<Long> positions = new TreeSet<>();
@@ -168,8 +170,8 @@ public final class LogRecovery {
     }
 
     /**
-     * How far the last run had recorded, according to the counters that a killed process leaves in shared memory. This tells a crash
-     * from a power cut. {@link Long#MAX_VALUE} if it is not known.
+     * Returns how far the last run had recorded, from the counters that a killed process leaves in shared memory, or
+     * {@link Long#MAX_VALUE} if unknown. This distinguishes a process crash from a power cut.
      */
     private long lastRecorded(final Recording recording) {
         if (aeronDirectory == null

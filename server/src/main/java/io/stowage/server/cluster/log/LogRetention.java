@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shrinks a member's archive after each snapshot and when disk space is short, and retries if somebody still needed what could go. Runs on its own
- * thread.
+ * Purges a member's archive after each snapshot and when disk space is short, and retries if data was still in use.
+ * Runs on its own thread.
  */
 public final class LogRetention implements AutoCloseable {
     /** Free space below which the archive starts no recording. Aeron's default of 128 MiB would refuse the snapshot that frees space. */
@@ -36,7 +36,7 @@ public final class LogRetention implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_MS = 20_000;
     private static final long NEVER = -1;
 
-    /** While space is short, a pass runs whenever this fraction of a log file has been used up. */
+    /** While space is short, a pass runs each time the shortfall grows by the log's file length divided by this. */
     private static final int PASSES_PER_SEGMENT = 16;
 
     private final ClusterMemberContext ctx;
@@ -56,11 +56,11 @@ public final class LogRetention implements AutoCloseable {
     private volatile long snapshotWantedAfter = NEVER;
 
     /**
-     * Not started yet.
+     * Creates the task without starting it.
      *
-     * @param archive   how to reach that of this process.
-     * @param snapshots that this member took part in since its start.
-     * @param isLeader  whether it leads, and so knows what the others need.
+     * @param archive supplies the settings for connecting to this member's archive.
+     * @param snapshots supplies the number of snapshots that this member has taken.
+     * @param isLeader whether this member is the leader, and so knows the followers' positions.
      */
     public LogRetention(
             final ClusterMemberContext ctx,
@@ -121,7 +121,7 @@ public final class LogRetention implements AutoCloseable {
         return this;
     }
 
-    /** Whether only a new snapshot can free the space that is missing. May be called from any thread. */
+    /** Returns whether only a new snapshot can free the missing space. Thread-safe. */
     public boolean wantsSnapshot() {
         return snapshotWantedAfter == snapshots.getAsLong();
     }
@@ -140,7 +140,7 @@ public final class LogRetention implements AutoCloseable {
         snapshotsSeen = taken;
         shortfallSeen = shortfall;
         triedNs = nowNs;
-        // Stays so if the pass fails.
+        // Stays set if the pass throws.
         isToBeRepeated = true;
         final LogPurge.Outcome outcome =
                 purge(disk.isNearlyFull() ? LogPurge.UNBOUNDED : needed.getAsLong(), shortfall, false);
@@ -148,7 +148,10 @@ public final class LogRetention implements AutoCloseable {
         snapshotWantedAfter = outcome.wantsSnapshot() ? taken : NEVER;
     }
 
-    /** Old journal files go before the log, but a failure to delete them must not keep the log from shrinking. */
+    /**
+     * Deletes old journal files if space is short, and returns the remaining shortfall. A failure is only reported, so
+     * that the log is still purged.
+     */
     private long shortfallAfterJournal() {
         try {
             return disk.shortfallBytes() == 0 ? 0 : disk.reclaim();

@@ -1,11 +1,11 @@
 package io.stowage.server.cluster.log;
 
 /**
- * What a member finds of the replicated log when it starts.
+ * The state of a member's replicated log at startup.
  *
  * @param lastTerm the last leadership term in the log; {@link #NO_TERM} if there is none.
- * @param end      the position at which the log ends.
- * @param cause    why the log is not intact, for messages.
+ * @param end the position at which the log ends.
+ * @param cause why the log is not intact, for messages.
  */
 public record LogState(Condition condition, long lastTerm, long end, String cause) {
     public static final long NO_TERM = -1;

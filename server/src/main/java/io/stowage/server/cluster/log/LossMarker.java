@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** The file that records when a cluster restarted although a majority may have lost log entries. It holds one ISO-8601 instant. */
 public final class LossMarker {
-    /** Its name in a member's data directory. */
+    /** The marker's file name in a member's data directory. */
     public static final String FILE = "entries-may-be-lost";
 
     private static final Duration NOTICE = Duration.ofHours(24);
@@ -29,7 +29,7 @@ public final class LossMarker {
         }
     }
 
-    /** The recorded time; empty if it is 24 hours old, or the file is absent or unreadable. */
+    /** Returns the recorded time; empty if it is at least 24 hours ago, or the file is missing or unreadable. */
     public static Optional<Instant> read(final Path dataDirectory, final Instant now) {
         final Path file = dataDirectory.resolve(FILE);
         if (!Files.exists(file)) {

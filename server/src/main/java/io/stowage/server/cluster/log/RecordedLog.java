@@ -12,28 +12,28 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated log as one archive keeps it. Positions are those of Aeron Cluster's log, bytes.
+ * The range of the replicated log that one archive holds. Positions are byte positions in Aeron Cluster's log.
  *
- * @param recordingId   of the log in that archive; {@link #NO_RECORDING}: it keeps none.
- * @param start         first position that is kept.
- * @param end           position up to which it is recorded, agreed on or not.
- * @param termLength    of its terms, bytes.
- * @param segmentLength of its files, bytes.
+ * @param recordingId the log's recording in that archive, or {@link #NO_RECORDING}.
+ * @param start the first retained position.
+ * @param end the recorded position, which may be beyond the commit position.
+ * @param termLength the Aeron term length, in bytes.
+ * @param segmentLength the length of each file, in bytes.
  */
 public record RecordedLog(long recordingId, long start, long end, int termLength, int segmentLength) {
-    /** Recording where there is none. */
+    /** The recording ID of an archive that holds no log. */
     public static final long NO_RECORDING = -1;
 
     private static final RecordedLog NONE = new RecordedLog(NO_RECORDING, 0, 0, 0, 0);
 
     /**
-     * Asks the archive of a member.
+     * Queries a member's archive for its log.
      *
-     * @param aeronDirectoryName of a media driver of this machine.
-     * @param archiveEndpoint    host:port of the archive.
-     * @param host               of this machine, as the archive reaches it.
-     * @param timeoutNs          how long to wait for a connection, and for each answer, nanoseconds.
-     * @return what it keeps; null where nobody answers there, or where it is not told.
+     * @param aeronDirectoryName the directory of a local media driver.
+     * @param archiveEndpoint the archive's {@code host:port}.
+     * @param host this machine's address, as reachable from the archive.
+     * @param timeoutNs the timeout for connecting and for each reply.
+     * @return the log's range, or null if the archive does not reply or refuses the request.
      */
     public static @Nullable RecordedLog ask(
             final String aeronDirectoryName,
@@ -49,13 +49,8 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
     }
 
     /**
-     * Whether a member's archive runs somewhere.
-     *
-     * @param aeronDirectoryName of a media driver of this machine.
-     * @param archiveEndpoint    host:port of the archive.
-     * @param host               of this machine, as the archive reaches it.
-     * @param timeoutNs          how long to wait for a connection, nanoseconds.
-     * @return true also where it has nothing to say to strangers.
+     * Returns whether a member's archive replies, even if only to reject the unauthenticated request. The parameters
+     * are those of {@link #ask}.
      */
     public static boolean isThere(
             final String aeronDirectoryName, final String archiveEndpoint, final String host, final long timeoutNs) {
@@ -69,7 +64,9 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
         }
     }
 
-    /** Whether a member's archive replies, and rejects these credentials. The parameters are those of {@link #ask}. */
+    /**
+     * Returns whether a member's archive replies and rejects the credentials. The parameters are those of {@link #ask}.
+     */
     public static boolean rejects(
             final String aeronDirectoryName,
             final String archiveEndpoint,
@@ -101,7 +98,10 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
                 .errorHandler(repeatedByTheCall -> {}));
     }
 
-    /** How to reach an archive of this process; that of a member asks for credentials too. */
+    /**
+     * Returns the settings for connecting to an archive in this process. For a member's archive, the caller must add
+     * credentials.
+     */
     public static AeronArchive.Context localContext(final String aeronDirectoryName) {
         return new AeronArchive.Context()
                 .aeronDirectoryName(aeronDirectoryName)
@@ -112,7 +112,7 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
                 .errorHandler(repeatedByTheCall -> {});
     }
 
-    /** Looks into an archive: the newest recording of the log counts, for one that was begun before was given up. */
+    /** Returns the newest recording of the log in an archive. Any earlier ones were abandoned. */
     public static RecordedLog in(final AeronArchive archive) {
         final List<RecordedLog> found = new ArrayList<>();
         archive.listRecordings(
@@ -148,7 +148,7 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
                 : last;
     }
 
-    /** First position of the file that has a position. */
+    /** Returns the first position of the file that contains the given position. */
     long segmentBase(final long position) {
         return AeronArchive.segmentFileBasePosition(start, Math.max(start, position), termLength, segmentLength);
     }

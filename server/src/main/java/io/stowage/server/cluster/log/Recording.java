@@ -38,12 +38,15 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
         return stop < 0;
     }
 
-    /** The position of the first missing or damaged frame at or after {@code from}, which must be the start of a frame. */
+    /**
+     * Returns the position of the first missing or damaged frame at or after {@code from}, which must be the start of a
+     * frame.
+     */
     long validEnd(final long from) throws IOException {
         return scan(from, (block, offset) -> {});
     }
 
-    /** As {@link #validEnd}, and passes each valid frame to a visitor. */
+    /** Passes each valid frame to a visitor, and returns the same position as {@link #validEnd}. */
     long scan(final long from, final ObjIntConsumer<UnsafeBuffer> frames) throws IOException {
         final long limit = isOpen() ? Long.MAX_VALUE : stop;
         final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
@@ -61,7 +64,7 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
         return position;
     }
 
-    /** The aligned length of a frame; 0 if it is invalid or extends beyond the block. */
+    /** Returns the aligned length of a frame, or 0 if it is invalid or extends beyond the block. */
     private int frameLength(final UnsafeBuffer block, final int offset, final long position) {
         if (offset + HEADER > block.capacity()) {
             return 0;
@@ -84,7 +87,10 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
         return isValid ? length : 0;
     }
 
-    /** Whether the invalid frame at a position overlaps a sector that was never written, as opposed to a damaged or missing one. */
+    /**
+     * Returns whether the invalid frame at a position overlaps a sector that was never written, as opposed to a damaged
+     * or missing one.
+     */
     boolean isUnwrittenAt(final long position) throws IOException {
         if (segment(position).toFile().length() < segmentLength) {
             return false;
@@ -103,14 +109,14 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
         return false;
     }
 
-    /** The checksum of the first frame. */
+    /** Returns the checksum of the first frame. */
     int firstChecksum() throws IOException {
         final ByteBuffer header = ByteBuffer.allocate(HEADER);
         read(start, header);
         return FrameDescriptor.frameSessionId(new UnsafeBuffer(header), 0);
     }
 
-    /** How far beyond a position the files still hold anything but zeros, in bytes. */
+    /** Returns the distance in bytes from a position to the end of the last non-zero byte in the files. */
     long writtenBeyond(final long position) throws IOException {
         final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
         final ByteBuffer zeros = ByteBuffer.allocate(READ_BYTES);
@@ -132,7 +138,7 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
         return end - position;
     }
 
-    /** Durably erases everything from a position on, so that no old frame can reappear behind new ones. */
+    /** Durably erases everything from a position on, so that no old frame can reappear after new ones. */
     void truncate(final long position) throws IOException {
         for (final long base : segmentsFrom(position)) {
             if (base > position) {
@@ -154,7 +160,7 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
         DurableFiles.forceFolder(archive);
     }
 
-    /** The file that holds a position. */
+    /** Returns the file that contains a position. */
     Path segment(final long position) {
         return archive.resolve(id + "-" + segmentBase(position) + ".rec");
     }

@@ -11,8 +11,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Completes the list of terms in a copied log. Aeron's copy lists only the snapshot's term and the last one. A leader with that list
- * could not tell a returning member where an earlier term ended, so that member would keep its uncommitted entries.
+ * Completes the list of terms in a copied log. Aeron's copy lists only the snapshot's term and the last one. A leader
+ * with that list could not inform a returning member where an earlier term ended, so that member would keep its
+ * uncommitted entries.
  */
 public final class TermHistory {
     private TermHistory() {}
@@ -39,7 +40,7 @@ public final class TermHistory {
         }
     }
 
-    /** Where each term begins, according to the event with which its leader opened it. */
+    /** Returns the start position of each term, by term ID, from the log's new-leadership events. */
     private static Map<Long, Long> basePositions(final Recording log) throws IOException {
         final Map<Long, Long> bases = new HashMap<>();
         final MessageHeaderDecoder header = new MessageHeaderDecoder();

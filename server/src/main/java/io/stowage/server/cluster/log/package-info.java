@@ -1,6 +1,4 @@
-/**
- * The replicated log on the disk of one member: whether a start can go on with it, when its state is saved, and what may be removed.
- */
+/** The replicated log on a member's disk: recovery at startup, copies, the snapshot schedule and retention. */
 @NullMarked
 package io.stowage.server.cluster.log;
 

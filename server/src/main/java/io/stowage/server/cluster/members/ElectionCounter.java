@@ -12,8 +12,9 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * Whether a member of this machine takes part in an election, as its consensus module counts it. In a mapping of its own: that of an Aeron
- * client goes when the member ends, and whoever reads it then takes the whole process down. Belongs to one thread.
+ * Reads the election state of a local member from its consensus module's counter. It uses a separate memory mapping,
+ * because an Aeron client's mapping is removed when the member stops, and reading it then would crash the process. Not
+ * thread-safe.
  */
 public final class ElectionCounter implements AutoCloseable {
     private final MappedByteBuffer mapping;
@@ -35,7 +36,7 @@ public final class ElectionCounter implements AutoCloseable {
                 CncFileDescriptor.createCountersValuesBuffer(mapping, description));
     }
 
-    /** Whether an election is under way; false also where there is no consensus module. */
+    /** Returns whether an election is in progress; false if there is no consensus module. */
     boolean isOpen() {
         final int counter = ClusterCounters.find(
                 counters,

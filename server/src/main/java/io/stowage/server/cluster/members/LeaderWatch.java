@@ -14,8 +14,8 @@ import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes since when a member knows no leader. It answers no client meanwhile, so commands on its machine read the time from a file beside
- * those of its media driver. A thread of its own, which sleeps.
+ * Records the time since which a member has had no leader, in a file in its Aeron directory. Such a member answers no
+ * clients, so command-line tools on its machine read the file instead. Runs on its own thread.
  */
 public final class LeaderWatch implements AutoCloseable {
     private static final String THREAD_NAME = "stowage-leader-watch";
@@ -34,7 +34,7 @@ public final class LeaderWatch implements AutoCloseable {
         this.task = new PeriodicTask(THREAD_NAME, LOOK_INTERVAL_MS, this::look, errorHandler);
     }
 
-    /** Begins to watch; to be closed before the media driver. */
+    /** Starts the watch, which must be closed before the media driver. */
     public static LeaderWatch start(
             final String aeronDirectory, final BooleanSupplier hasLeader, final ErrorHandler errorHandler) {
         final LeaderWatch watch = new LeaderWatch(aeronDirectory, hasLeader, errorHandler);
@@ -42,7 +42,10 @@ public final class LeaderWatch implements AutoCloseable {
         return watch;
     }
 
-    /** Since when the member of a media driver knows no leader; null where it knows one, does not run, or its files may not be read. */
+    /**
+     * Returns since when the member using this Aeron directory has had no leader. Returns null if it has one, is not
+     * running, or the file is unreadable.
+     */
     public static @Nullable Instant noLeaderSince(final String aeronDirectory) {
         try {
             final Instant since = Instant.parse(Files.readString(Path.of(aeronDirectory, FILE)));

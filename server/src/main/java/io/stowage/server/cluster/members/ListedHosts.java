@@ -6,26 +6,27 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A member list as the hosts of members use it: where the name of each member leads.
+ * A member list, which overrides the configured host names of members that have moved.
  *
- * @param generation of the list; 0: there is none.
- * @param hosts      by member, a name or an address; empty: to where the member's name itself leads.
+ * @param generation the list's version, or 0 if there is no list.
+ * @param hosts each member's host name or address, by ID; an empty string means the configured name.
  */
 public record ListedHosts(long generation, SortedMap<Integer, String> hosts) {
-    /** Before the first list. */
+    /** The value before any list has been set. */
     public static final ListedHosts NONE = new ListedHosts(0, Map.of());
 
-    /** Keeps what is given. */
     public ListedHosts {
         hosts = Collections.unmodifiableSortedMap(new TreeMap<>(hosts));
     }
 
-    /** Keeps what is given. */
     public ListedHosts(final long generation, final Map<Integer, String> hosts) {
         this(generation, new TreeMap<>(hosts));
     }
 
-    /** Where a member's name leads: a name or an address; empty: to where the name itself leads, or the list does not know the member. */
+    /**
+     * Returns a member's listed host name or address, or an empty string if the list does not override its configured
+     * name.
+     */
     public String host(final int member) {
         return hosts.getOrDefault(member, "");
     }

@@ -28,7 +28,10 @@ public final class MemberAddresses implements AutoCloseable {
     private static final String FILE = "member-addresses";
     private static final long INTERVAL_MS = 1_000;
 
-    /** A starting member prefers a fresh answer: another member may have moved while it was down. */
+    /**
+     * How long a starting member waits for DNS before it uses a stored address, which may be stale if another member
+     * has moved.
+     */
     private static final long STARTUP_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final ClusterMemberContext ctx;

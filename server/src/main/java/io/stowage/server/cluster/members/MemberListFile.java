@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The newest member list that a member has heard of, beside what its consensus module remembers: with it a member finds the others
- * before it has read the log. It goes with that folder, whose log may be another cluster's or an older one.
+ * Stores the newest member list that a member knows, so that it can find the others before it has read the log. The
+ * file is in the consensus module's directory and is replaced along with it, because a new log may be older or from
+ * another cluster.
  *
  * <pre>
  *   generation 5
@@ -22,7 +23,7 @@ import java.util.TreeMap;
  *   end
  * </pre>
  *
- * It is replaced as a whole: there is always one list or none, never half of one.
+ * <p>The file is replaced atomically.
  */
 public final class MemberListFile {
     private static final String NAME = "member-list";
@@ -32,10 +33,9 @@ public final class MemberListFile {
     private MemberListFile() {}
 
     /**
-     * Reads it.
+     * Returns the stored list, or {@link ListedHosts#NONE} if there is none.
      *
-     * @return the list; {@link ListedHosts#NONE} where there is none.
-     * @throws ServerException if it cannot be read.
+     * @throws ServerException if the file is unreadable or invalid.
      */
     public static ListedHosts read(final Path directory) {
         final Path file = file(directory);
@@ -54,10 +54,10 @@ public final class MemberListFile {
     }
 
     /**
-     * Puts a list in place of the one that is there.
+     * Replaces the stored list.
      *
-     * @param directory of the member, or one that becomes it.
-     * @throws IOException if it cannot be written; the one before is still there then.
+     * @param directory the member's data directory, or a staging copy of it.
+     * @throws IOException if the file cannot be written, in which case the previous list remains.
      */
     public static void write(final Path directory, final ListedHosts list) throws IOException {
         Files.createDirectories(directory.resolve("cluster"));

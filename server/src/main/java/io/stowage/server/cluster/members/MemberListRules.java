@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 
 /**
- * Whether a member list is of the cluster as it is configured, which no engine knows: all members and no other, and none moved whose name
- * cannot lead elsewhere. All members are configured alike, so they judge alike; everything else about a list is the engine's to judge.
+ * Validates a member list against the cluster's configuration, which the engine does not know. The list must contain
+ * exactly the configured members, and may move only those that are configured with a host name of their own. All
+ * members have the same configuration, so they reach the same result. The engine does all other checks.
  */
 public final class MemberListRules {
     private final MemberEndpoints members;
@@ -24,7 +25,10 @@ public final class MemberListRules {
         this.members = members;
     }
 
-    /** What is wrong with a list; {@link Reason#NONE} where the engine is to look at it, also where it is no list at all. */
+    /**
+     * Returns the reason to refuse a list, or {@link Reason#NONE} to pass it to the engine. Malformed messages are also
+     * left to the engine.
+     */
     Reason judge(final DirectBuffer buffer, final int offset, final int length) {
         expected = 0;
         if (CommandShape.check(buffer, offset, length) != Reason.NONE) {
@@ -49,17 +53,20 @@ public final class MemberListRules {
         return Reason.NONE;
     }
 
-    /** Figure of the reason. */
+    /** Returns the expected value to report with the last refusal. */
     public long expected() {
         return expected;
     }
 
-    /** Figure of the reason. */
+    /** Returns the actual value to report with the last refusal. */
     public long found() {
         return found;
     }
 
-    /** What of the configuration decides: who is a member, and whose name may lead elsewhere. The same on all members. */
+    /**
+     * Returns the part of the configuration that validation depends on: the member IDs, and whether each may move. It
+     * must be the same on all members.
+     */
     public static String signature(final MemberEndpoints members) {
         return members.members().stream()
                 .map(member -> member.id() + (isMovable(members, member) ? "+" : "-"))

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Member lists on their way from the log to this member's host: the engine's list is told to the media driver's names and kept in a
- * file. Whether this member has to go because of it, {@link MoveWatch} sees. Belongs to the service's thread.
+ * Applies the engine's member list to this member: updates the media driver's name resolver, and stores the list in a
+ * file. {@link MoveWatch} decides whether this member must stop as a result. Confined to the service thread.
  */
 public final class MemberMoves {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberMoves.class);
@@ -43,7 +43,7 @@ public final class MemberMoves {
         this.rules = new MemberListRules(ctx.members());
     }
 
-    /** Whether a list is of this cluster, and goes to the engine; else it is to be refused, for the rules' reason. */
+    /** Returns the reason to refuse a member list that does not match the configuration, or {@link Reason#NONE}. */
     public Reason judge(final DirectBuffer buffer, final int offset, final int length) {
         return rules.judge(buffer, offset, length);
     }
@@ -52,7 +52,7 @@ public final class MemberMoves {
         return rules;
     }
 
-    /** The engine may have another list than before: one was applied, or a snapshot was loaded. */
+    /** Adopts and stores the engine's member list if it is newer. Call after applying a list or loading a snapshot. */
     public void onList() {
         final ListedHosts list = list();
         if (!names.accept(list)) {
@@ -75,7 +75,7 @@ public final class MemberMoves {
         }
     }
 
-    /** Answers who asks for the list, with what is configured beside it. */
+    /** Replies to a query with the member list and each member's configured endpoint. */
     public void answer(final long sessionId, final long correlationId) {
         final ListedHosts list = list();
         replyEncoder.wrapAndApplyHeader(answer, 0, headerEncoder);
@@ -96,7 +96,10 @@ public final class MemberMoves {
         replies.onReply(sessionId, answer, 0, MessageHeaderEncoder.ENCODED_LENGTH + replyEncoder.encodedLength());
     }
 
-    /** What fits: nobody configures longer names, but nothing forbids it. */
+    /**
+     * Returns a member's ingress endpoint, or an empty string in the unlikely case that it is too long for the reply
+     * field.
+     */
     private static String endpoint(final MemberEndpoints.Member member) {
         final String text = member.ingress();
         return text.length() <= MemberListReplyEncoder.RowsEncoder.endpointLength() ? text : "";

@@ -10,14 +10,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the names of members lead, for a media driver: to the hosts of the newest member list, and what is not in it to where the
- * system's names lead. The driver asks anew for a name at whose address nobody has answered for a while, so that a member that
- * moved is found; ports are not its to change.
+ * The media driver's name resolver. It maps a member's configured name to its host in the newest member list, and
+ * resolves other names normally. The driver resolves a name again when its address stops responding, and so finds a
+ * member that has moved. Ports cannot change.
  *
- * <p>Thread-safe: the driver asks, the service tells.
+ * <p>Thread-safe: the driver resolves names while the service updates the list.
  */
 public final class MemberNames implements NameResolverAgent {
-    /** Well below any election timeout. */
+    /** How long a running member waits for a lookup. It is well below any election timeout. */
     private static final long RUNNING_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final MemberEndpoints members;
@@ -25,24 +25,25 @@ public final class MemberNames implements NameResolverAgent {
     private volatile ListedHosts list = ListedHosts.NONE;
     private volatile Map<String, String> hosts = Map.of();
 
-    /** Of the members of one cluster. */
     public MemberNames(final MemberEndpoints members, final ListedHosts list) {
         this.members = members;
         accept(list);
     }
 
-    /** The newest list: the list; {@link ListedHosts#NONE} before the first. */
+    /** Returns the newest member list, or {@link ListedHosts#NONE} if there has been none. */
     public ListedHosts list() {
         return list;
     }
 
-    /** Where a member is: host of the list, or the member's own name. */
+    /** Returns a member's host from the member list, or else its configured name. */
     public String host(final int member) {
         final String listed = list.host(member);
         return listed.isEmpty() ? members.member(member).host() : listed;
     }
 
-    /** Takes a list over if it is newer: a log that is replayed has older ones. */
+    /**
+     * Adopts a list if it is newer than the current one, and returns whether it did. Log replay delivers older ones.
+     */
     public synchronized boolean accept(final ListedHosts newer) {
         if (newer.generation() <= list.generation()) {
             return false;
@@ -58,12 +59,12 @@ public final class MemberNames implements NameResolverAgent {
         return true;
     }
 
-    /** From now on the first look-up of a name, such as one from a new member list, is waited for only briefly. */
+    /** Limits the wait for the first lookup of a name from now on, for example one from a new member list. */
     void limitWaiting() {
         lookupTimeoutNs = RUNNING_TIMEOUT_NS;
     }
 
-    /** The last known address of a member; null if its host has never resolved. */
+    /** Returns a member's last known address, or null if its host has never resolved. */
     @Nullable
     public InetAddress address(final int member) {
         return resolve(members.member(member).host(), "", true);

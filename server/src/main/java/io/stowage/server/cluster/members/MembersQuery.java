@@ -26,12 +26,14 @@ import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a member that runs on this machine what it knows of its cluster, by way of its own media driver. Aeron's own tool for this
- * takes the process that asks with it where the member ends meanwhile; here there is no answer. And a member that takes part in an
- * election answers with the leader before, one that starts with itself; here with {@link #NO_LEADER}. Each question belongs to one thread.
+ * Queries a local member's view of the cluster membership, through that member's media driver.
+ *
+ * <p>Aeron's own tool kills the calling process if the member stops during the query, whereas this class returns null.
+ * During an election, Aeron names the previous leader, or a starting member itself; this class reports
+ * {@link #NO_LEADER}. Each query is confined to one thread.
  */
 public final class MembersQuery {
-    /** Leader where none is known. */
+    /** The leader ID while no leader is known. */
     public static final int NO_LEADER = -1;
 
     private static final ErrorHandler SILENT = error -> {};
@@ -48,10 +50,10 @@ public final class MembersQuery {
     }
 
     /**
-     * Asks, and waits for the answer.
+     * Sends the query and waits for the reply.
      *
-     * @return what the member knows, with {@link ClusterMembership#activeMembersStr} left out, and {@link #NO_LEADER} where it is in an election; null where it gives
-     *     no answer: it does not run, it starts, or it ends.
+     * @return the membership, without {@link ClusterMembership#activeMembersStr} and with {@link #NO_LEADER} during an
+     *     election; null if the member does not reply because it is down, starting or stopping.
      */
     public static @Nullable ClusterMembership ask(final File clusterDirectory, final long timeoutMs) {
         try (ClusterMarkFile mark = new ClusterMarkFile(
@@ -67,9 +69,8 @@ public final class MembersQuery {
     }
 
     /**
-     * Whether a member takes part in an election. Before others are there, its consensus module answers nobody: this is how it is known then.
-     *
-     * @return false also where it has no member.
+     * Returns whether the member using this Aeron directory is in an election; false if the driver has no member. This
+     * works even while the consensus module is waiting for other members and answers no queries.
      */
     public static boolean isInElection(final String aeronDirectory) {
         try (ElectionCounter election = new ElectionCounter(aeronDirectory)) {
@@ -77,7 +78,7 @@ public final class MembersQuery {
         }
     }
 
-    /** The media driver's directory at a member's last start, which holds its mark files; null if it never started here. */
+    /** Returns the Aeron directory of a member's last run, which holds its mark files, or null if it never ran here. */
     public static @Nullable String aeronDirectory(final File clusterDirectory) {
         try {
             final File marks = markFiles(clusterDirectory);
@@ -87,7 +88,7 @@ public final class MembersQuery {
         }
     }
 
-    /** Where the mark file is: Aeron leaves a file that names the folder where it is another one. */
+    /** Returns the directory of the mark file. If that is not the cluster directory, Aeron names it in a link file. */
     private static File markFiles(final File clusterDirectory) throws IOException {
         final File link = new File(clusterDirectory, ClusterMarkFile.LINK_FILENAME);
         return link.exists() ? new File(Files.readString(link.toPath()).strip()) : clusterDirectory;

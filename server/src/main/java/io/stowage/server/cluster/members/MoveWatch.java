@@ -16,15 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends a member whose name leads to another address than the one where it listens, because a member list says so: the others will look
- * for it there, and whoever is started there must not find it still running. A leader goes only once it hears of so many others that
- * they can elect another one, who lead on at once when it leaves. A thread of its own, which sleeps.
+ * Stops a member when a new member list assigns it another address. The others will contact it there, and its
+ * replacement must not find it still running. A leader stops only once enough other members are reachable to elect a
+ * successor immediately. Runs on its own thread.
  */
 public final class MoveWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MoveWatch.class);
     private static final String THREAD_NAME = "stowage-move-watch";
     private static final long LOOK_INTERVAL_MS = 200;
-    /** Time for the answer to whoever told the list. */
+    /** The delay before stopping, so that the client that set the list gets its reply. */
     private static final long LINGER_MS = 500;
 
     private static final long CLOSE_TIMEOUT_MS = 20_000;
@@ -42,11 +42,12 @@ public final class MoveWatch implements AutoCloseable {
     private int looksInVain;
 
     /**
-     * Notes where the member listens, before it hears of newer lists.
+     * Records the address at which the member starts. Call before newer lists are applied.
      *
-     * @param names   with the list that it has kept, and where newer ones are seen.
-     * @param onMoved told once, with the host to which it has moved.
-     * @throws ServerException if the list that it has kept has it elsewhere, or at a host that is not known here.
+     * @param names the resolver, which has the stored list and will receive newer ones.
+     * @param onMoved called once, with the member's new host.
+     * @throws ServerException if the stored list places the member on another machine, or at a host that does not
+     *     resolve.
      */
     public MoveWatch(
             final ClusterMemberContext ctx,
@@ -86,7 +87,7 @@ public final class MoveWatch implements AutoCloseable {
         }
     }
 
-    /** Starts to watch: this, to be closed before the consensus module. */
+    /** Starts the watch and returns it. Close it before the consensus module. */
     public MoveWatch start() {
         task.start();
         return this;
@@ -102,18 +103,18 @@ public final class MoveWatch implements AutoCloseable {
         }
     }
 
-    /** A look that fails is repeated. */
+    /** Reports a failed check, which is retried at the next interval. */
     private void onError(final Throwable error) {
         report("its host name cannot be resolved (" + error + ")");
     }
 
-    /** What a name leads to may change without a list; then the member goes on, as one that no list names. */
+    /** Returns whether a member list has changed this member's address. A DNS change alone is not a move. */
     private boolean hasMoved() {
         return !names.list().host(ctx.memberId()).equals(startedWith)
                 && !Objects.equals(names.address(ctx.memberId()), startedAt);
     }
 
-    /** What keeps a member that has moved from leaving; null: nothing. */
+    /** Returns why a member that has moved cannot stop yet, or null if it can. */
     private @Nullable String obstacle() {
         final String host = names.host(ctx.memberId());
         if (names.address(ctx.memberId()) == null) {
@@ -144,7 +145,10 @@ public final class MoveWatch implements AutoCloseable {
         onMoved.accept(host);
     }
 
-    /** Others are heard of again and again, but not at once; what lasts is said once. */
+    /**
+     * Logs an obstacle once, after it has persisted for several checks. Followers take a moment to be seen as
+     * reachable.
+     */
     private void report(final String obstacle) {
         looksInVain = NOTHING_TO_DO.equals(obstacle) ? 0 : looksInVain + 1;
         if (looksInVain == 0) {
@@ -158,7 +162,7 @@ public final class MoveWatch implements AutoCloseable {
         }
     }
 
-    /** Gives up a move that has not happened yet, and waits for the thread. */
+    /** Abandons a pending move, and waits for the thread to end. */
     @Override
     public void close() {
         task.close(CLOSE_TIMEOUT_MS);

@@ -5,7 +5,10 @@ import java.io.File;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What the consensus module of this member knows of the others. Asked by way of its control channel; not for hot paths. */
+/**
+ * Counts the followers that the leader can reach, by querying the local consensus module over its control channel. Too
+ * slow for hot paths.
+ */
 public final class OtherMembers {
     private static final long UNKNOWN = Long.MAX_VALUE;
 
@@ -14,21 +17,24 @@ public final class OtherMembers {
     private long sinceNs = UNKNOWN;
 
     /**
-     * Of one member.
+     * Creates the counter for a local member.
      *
-     * @param timeoutNs how long to wait for its answer, nanoseconds.
+     * @param timeoutNs how long to wait for the consensus module's reply.
      */
     public OtherMembers(final File clusterDirectory, final long timeoutNs) {
         this.clusterDirectory = clusterDirectory;
         this.timeoutMs = TimeUnit.NANOSECONDS.toMillis(timeoutNs);
     }
 
-    /** Forgets what was heard so far: who left a moment ago would seem to be there. */
+    /** Restarts the observation period, so that a member that has just left is not counted. */
     public void forget() {
         sinceNs = UNKNOWN;
     }
 
-    /** How many of them the leader has heard of since this was asked first; 0 where this member does not lead. */
+    /**
+     * Returns the number of followers that have reported their position since the first call after a reset, or 0 if
+     * this member is not the leader.
+     */
     public int heard() {
         final ClusterMembership membership = ask();
         if (membership == null) {

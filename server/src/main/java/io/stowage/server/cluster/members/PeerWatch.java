@@ -12,14 +12,15 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * Finds out whether a follower hears its leader, and whether a member in an election hears a majority. It has its own thread.
+ * Detects whether a follower receives its leader's heartbeats, and whether a member in an election can reach a
+ * majority. Runs on its own thread.
  *
- * <p>Aeron Cluster exposes neither. But each peer sends on its own image of the consensus stream: a leader its heartbeats, a member that
- * looks for a leader its log position. So this class watches the media driver's counters of those images advance. A second subscription
- * would show more, but could apply back pressure to the consensus.
+ * <p>Aeron Cluster exposes neither. But each peer sends on its own image of the consensus stream: a leader its
+ * heartbeats, and a canvassing member its log position. This class therefore checks that the media driver's counters of
+ * those images advance. A second subscription would show more, but could apply back pressure to the consensus stream.
  */
 public final class PeerWatch implements AutoCloseable {
-    /** Where no leader is heard. */
+    /** The term while there is no responsive leader. */
     public static final long NO_TERM = -1;
 
     private static final long LOOK_INTERVAL_MS = 100;
@@ -33,7 +34,7 @@ public final class PeerWatch implements AutoCloseable {
     private final long peerSilenceNs;
     private final PeriodicTask task;
 
-    /** By the id of the counter. */
+    /** The images of the consensus stream, by counter ID. */
     private Map<Integer, Image> images = Map.of();
 
     private Map<Integer, Image> found = new HashMap<>();
@@ -48,7 +49,7 @@ public final class PeerWatch implements AutoCloseable {
     private record Image(long position, long advancedAtNs) {}
 
     private PeerWatch(final ClusterMemberContext ctx, final ErrorHandler errorHandler) {
-        // The mapping goes when nothing refers to it any more, so it outlasts a look that is under way.
+        // The mapping is released by garbage collection, so it outlives any check in progress.
         counters = ElectionCounter.countersOf(ElectionCounter.map(ctx.media().aeronDirectoryName()));
         majority = ctx.members().size() / 2 + 1;
         peerSilenceNs = ctx.elections().electionTimeoutNs();
@@ -57,19 +58,25 @@ public final class PeerWatch implements AutoCloseable {
         task = new PeriodicTask("stowage-peer-watch", LOOK_INTERVAL_MS, this::look, errorHandler);
     }
 
-    /** Begins to watch a member whose media driver runs. */
+    /** Starts the watch. The member's media driver must be running. */
     public static PeerWatch start(final ClusterMemberContext ctx, final ErrorHandler errorHandler) {
         final PeerWatch watch = new PeerWatch(ctx, errorHandler);
         watch.task.start();
         return watch;
     }
 
-    /** Of a follower: the current term; {@link #NO_TERM} during an election, or once several heartbeats are missing. Any thread. */
+    /**
+     * Returns the current term on a follower, or {@link #NO_TERM} during an election or after several missed
+     * heartbeats. Thread-safe.
+     */
     public long termOfHeardLeader() {
         return termOfHeardLeader;
     }
 
-    /** Whether this member has looked for a leader for an election timeout, and has heard too few others in that time. Any thread. */
+    /**
+     * Returns whether this member has canvassed for a whole election timeout without messages from enough members for a
+     * majority. Thread-safe.
+     */
     public boolean lacksMajority() {
         return lacksMajority;
     }

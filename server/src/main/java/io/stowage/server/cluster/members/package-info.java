@@ -1,7 +1,8 @@
 /**
- * Who the members are and where they run: the member list, the names that it moves, and what a member knows of the others.
+ * The members' addresses and reachability: the member list, name resolution, and a member's view of the others.
  *
- * <p>A list comes out of the log to {@code MemberMoves}. {@code MoveWatch} ends a member that a list has elsewhere.
+ * <p>{@code MemberMoves} applies member lists from the log. {@code MoveWatch} stops a member that a list has moved to
+ * another machine.
  */
 @NullMarked
 package io.stowage.server.cluster.members;

@@ -8,8 +8,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds what a journal has against what the cluster's log replays, entry by entry. The reader delivers whole batches: what is
- * ahead waits in a buffer. Single-threaded.
+ * Compares a member's existing journal with the entries replayed from the replicated log, one by one. The journal
+ * reader delivers whole batches, so entries not yet compared are buffered. Not thread-safe.
  */
 final class JournalComparison implements JournalEntryHandler, AutoCloseable {
     private static final int POSITION_OFFSET = 0;
@@ -28,16 +28,19 @@ final class JournalComparison implements JournalEntryHandler, AutoCloseable {
     private long position;
 
     /**
-     * Compares nothing yet.
+     * Creates a comparison that runs up to the given journal position.
      *
-     * @param reader that stands where the replay begins; closed with this.
+     * @param reader a reader positioned at the start of the replay; it is closed with this object.
      */
     JournalComparison(final JournalReader reader, final long endPosition) {
         this.reader = reader;
         this.endPosition = endPosition;
     }
 
-    /** What differs between an entry and the journal's next one, or null. */
+    /**
+     * Compares an entry with the journal's next one. Returns a description of the difference, or null if they are
+     * equal.
+     */
     @Nullable
     String difference(
             final long entryPosition,
@@ -71,7 +74,7 @@ final class JournalComparison implements JournalEntryHandler, AutoCloseable {
         return journaled.equals(replayed) ? null : "other bytes";
     }
 
-    /** Whether all of the journal was compared. */
+    /** Returns whether the whole journal has been compared. */
     boolean isAtEnd() {
         return position == endPosition;
     }

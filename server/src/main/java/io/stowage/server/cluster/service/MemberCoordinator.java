@@ -19,11 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the members settle among themselves: who leads, and whether their states are the same, which comes out of the log like
- * everything else and goes into no engine and no journal; and where they run, which is state. Belongs to the service's thread.
+ * Dispatches leadership changes and member messages to a member's components. Leadership transfers and state hashes
+ * arrive through the log, but reach neither the engine nor the journal; the member list is engine state. Confined to
+ * the service thread.
  *
- * <p>A change of the leader does not touch the state. It changes who answers, and who speaks with chunks; clients find the new leader by
- * themselves.
+ * <p>A failover does not change the state, only which member replies and serves chunk datagrams. Clients find the new
+ * leader themselves.
  */
 final class MemberCoordinator {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberCoordinator.class);
@@ -55,13 +56,13 @@ final class MemberCoordinator {
         this.chunkFeed = chunkFeed;
     }
 
-    /** The state is where it begins: fresh, or loaded. */
+    /** Called once the initial state, empty or loaded from a snapshot, is in place. */
     void begin() {
         hashes.join();
         moves.onList();
     }
 
-    /** A member was elected, this one or another, and leads from a position of the replicated log on; every member reads it there. */
+    /** Handles the start of a leadership term, which every member reads at the same position of the replicated log. */
     void beginTerm(final int leader, final long termId, final long logPosition) {
         LOGGER.info(
                 "member {}: member {} leads, in term {} from position {} of the replicated log",
@@ -73,13 +74,16 @@ final class MemberCoordinator {
         hashes.beginTerm(logPosition);
     }
 
-    /** This member begins to lead: it answers all sessions, and hands over if its node is in maintenance. */
+    /**
+     * Called when this member becomes the leader. It starts to reply to clients, and schedules a transfer if its node
+     * is in maintenance.
+     */
     void lead() {
         replies.lead();
         leadership.lead();
     }
 
-    /** This member leads no longer, or the leader is not known: it answers nobody. */
+    /** Called when this member loses leadership or the leader is unknown. It stops replying to clients. */
     void follow() {
         replies.follow();
         leadership.follow();
@@ -88,26 +92,29 @@ final class MemberCoordinator {
         }
     }
 
-    /** This member leaves the cluster, for good or to hand over. Aeron tells no change of its role then. */
+    /**
+     * Called when this member leaves the cluster, to stop or to transfer leadership. Aeron reports no role change in
+     * that case.
+     */
     void leave() {
         if (chunkFeed != null) {
             chunkFeed.leave();
         }
     }
 
-    /** Where the members shall run, which is state. */
+    /** Returns the handler of member lists. */
     MemberMoves moves() {
         return moves;
     }
 
-    /** Whether a message is one of members, and none of the engine. */
+    /** Returns whether this class, rather than the engine, handles a message type. */
     boolean concerns(final int templateId) {
         return templateId == MemberStateHashDecoder.TEMPLATE_ID
                 || templateId == MemberControlDecoder.TEMPLATE_ID
                 || templateId == MemberCredentialStatusDecoder.TEMPLATE_ID;
     }
 
-    /** A message that concerns members, which the screen has let through. */
+    /** Dispatches a validated member message. */
     void onMessage(final ClusterSession session, final int templateId, final DirectBuffer buffer, final int offset) {
         if (templateId == MemberControlDecoder.TEMPLATE_ID) {
             leadership.onCommand(session, buffer, offset);
@@ -118,7 +125,7 @@ final class MemberCoordinator {
         }
     }
 
-    /** An entry was applied, which ends at a position of the cluster's log. On the hot path. */
+    /** Called after each applied entry, with its end position in the replicated log. On the hot path. */
     void onApplied(final long logPosition, final DirectBuffer buffer, final int offset, final int length) {
         hashes.onPosition(logPosition);
         leadership.onApplied(buffer, offset, length);
@@ -129,12 +136,12 @@ final class MemberCoordinator {
         return leadership.work(nowNs);
     }
 
-    /** Hashes of members' states that were compared. */
+    /** Returns the number of state hashes compared. */
     long votes() {
         return hashes.votes();
     }
 
-    /** Positions at which a majority had the hash of this member. */
+    /** Returns the number of positions at which a majority had this member's hash. */
     long agreements() {
         return hashes.agreements();
     }

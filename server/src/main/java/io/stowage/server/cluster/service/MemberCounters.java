@@ -9,7 +9,9 @@ import io.stowage.server.admin.ServerCounters;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.session.Refusals;
 
-/** The counters of a member, as a standalone server has them, where they apply. Written by the service's thread. */
+/**
+ * Publishes a member's statistics in the same counters that a standalone server uses. Confined to the service thread.
+ */
 final class MemberCounters {
     private final ServerCounters counters;
 

@@ -6,7 +6,10 @@ import io.stowage.server.host.DiskNotice;
 import java.io.File;
 import java.util.concurrent.TimeUnit;
 
-/** Watches the free space of a member's disk, also after its journal has ended for the lack of it. Belongs to the service's thread. */
+/**
+ * Monitors the free space on a member's disk, even while its journal is suspended for lack of space. Confined to the
+ * service thread.
+ */
 final class MemberDisk {
     private static final long LOOK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -22,7 +25,10 @@ final class MemberDisk {
         notice = new DiskNotice(engine, ctx.memberId(), ctx.directory(), neededBytes);
     }
 
-    /** Gives 1 where the disk has become full, or has room again. */
+    /**
+     * Checks the free space once a second. Returns 1 if the disk has become full or has stopped being full, otherwise
+     * 0.
+     */
     int work(final long nowNs) {
         if (nowNs - nextLookNs < 0) {
             return 0;

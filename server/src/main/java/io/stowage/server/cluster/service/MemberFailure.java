@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What stops a member. Aeron's agents log an exception and go on behind the message that it came from, which would leave this
- * member's state different from the others': so whatever goes wrong in a callback ends its agent. Thread-safe.
+ * Records the failure that stops a member. Aeron's agents log an exception and continue with the next message, which
+ * would make this member's state diverge. Any failure in a callback therefore terminates its agent. Thread-safe.
  */
 public final class MemberFailure {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberFailure.class);
@@ -21,22 +21,25 @@ public final class MemberFailure {
     private final ErrorHandler errors;
     private volatile BooleanSupplier isLeaving = () -> false;
 
-    /** The first failure is also reported to this handler. */
+    /** Creates an instance that also reports the first failure to the given handler. */
     public MemberFailure(final ErrorHandler errors) {
         this.errors = errors;
     }
 
-    /** Tells how to know that the member leaves the cluster on purpose. */
+    /** Sets the test for whether the member is leaving the cluster deliberately. */
     public void leavesWhen(final BooleanSupplier condition) {
         isLeaving = condition;
     }
 
-    /** What to throw where the consensus module is gone. A member that leaves closes it first, and that is no failure of a service that is behind. */
+    /**
+     * Returns the exception to throw when the consensus module is gone. No failure is recorded if the member is
+     * leaving, because it closes the module before the service.
+     */
     AgentTerminationException withoutConsensus(final RuntimeException refused) {
         return isLeaving.getAsBoolean() ? new AgentTerminationException(refused) : stop(refused);
     }
 
-    /** Notes the first failure, and gives back what the callback has to throw. */
+    /** Records the failure if it is the first, and returns the exception that the callback must throw. */
     public AgentTerminationException stop(final Throwable failed) {
         if (failed instanceof final AgentTerminationException asked) {
             return asked;

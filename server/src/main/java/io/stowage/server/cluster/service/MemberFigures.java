@@ -3,7 +3,7 @@ package io.stowage.server.cluster.service;
 import io.aeron.cluster.service.Cluster;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What other threads may see of a member. Written by the service's thread. */
+/** A member's role, leader and log positions, published by the service thread for other threads to read. */
 public final class MemberFigures {
     public static final int NO_LEADER = -1;
 
@@ -25,7 +25,10 @@ public final class MemberFigures {
         role = value;
     }
 
-    /** When the role last changed, by {@link System#nanoTime}. Read it after {@link #role}. A re-elected leader is a follower in between. */
+    /**
+     * Returns the {@link System#nanoTime} of the last role change. Read it after {@link #role}. It also changes on
+     * re-election, because the leader is a follower in between.
+     */
     public long roleSinceNs() {
         return roleSinceNs;
     }
@@ -34,7 +37,10 @@ public final class MemberFigures {
         return leaderMember;
     }
 
-    /** The term in which {@link #leaderMember} was elected; -1 if the log has not named one since the start. */
+    /**
+     * Returns the term in which {@link #leaderMember} was elected, or -1 if the log has named no leader since the
+     * start.
+     */
     public long leaderTermId() {
         return leaderTermId;
     }
@@ -48,7 +54,10 @@ public final class MemberFigures {
         return position.get();
     }
 
-    /** How far the cluster's log was applied, queries and what was refused included; others see it a little later. */
+    /**
+     * Returns the position up to which the replicated log has been processed, including queries and refused commands.
+     * It may lag slightly.
+     */
     public long logPosition() {
         return logPosition.get();
     }
@@ -57,7 +66,7 @@ public final class MemberFigures {
         logPosition.setRelease(value);
     }
 
-    /** Where in the cluster's log this member began: that of its snapshot; 0: none. */
+    /** Returns the replicated log position of the snapshot that this member started from, or 0 if there was none. */
     public long firstLogPosition() {
         return firstLogPosition;
     }
@@ -71,7 +80,7 @@ public final class MemberFigures {
         return commands.get();
     }
 
-    /** On the hot path: others see it a little later. */
+    /** Publishes the engine's position and command count. It uses release writes, because it is on the hot path. */
     void applied(final long newPosition, final long newCommands) {
         position.setRelease(newPosition);
         commands.setRelease(newCommands);

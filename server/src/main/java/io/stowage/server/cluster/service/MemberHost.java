@@ -12,19 +12,20 @@ import io.stowage.server.lifecycle.ErrorRelay;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member's service shares with its host, and what stays when the member leaves the cluster and joins it again.
+ * The components that a member's service shares with its host, and that persist when the member leaves and rejoins the
+ * cluster.
  *
- * @param failure       what stops the member.
- * @param figures       what others may see of it.
- * @param statuses      what all members have reported.
- * @param handOver      how it lets another one lead.
- * @param maintenance   when it has to.
- * @param names         where the members are.
- * @param hashPublisher tells the others what hash its state has.
- * @param door          at which chunks speak in datagrams; null: there is none.
- * @param status        what the admin port tells.
- * @param doors         what is wrong with its listeners and credentials.
- * @param errorHandler  told what does not stop it.
+ * @param failure records the fatal error.
+ * @param figures publishes the member's role and positions.
+ * @param statuses the status reports of all members.
+ * @param handOver the state of a leadership transfer.
+ * @param maintenance detects maintenance of the member's node.
+ * @param names resolves the members' addresses.
+ * @param hashPublisher publishes the member's state hashes.
+ * @param door the datagram listener for chunks, or null.
+ * @param status the status that the admin listener serves.
+ * @param doors tracks problems with listeners and credentials.
+ * @param errorHandler receives non-fatal errors.
  */
 public record MemberHost(
         MemberFailure failure,

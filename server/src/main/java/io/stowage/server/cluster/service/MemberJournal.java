@@ -24,11 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes what a member applies into a journal of its own, so that every tool works on it. The cluster's log is the truth: a nearly full
- * disk suspends the journal, and a new one begins from a snapshot once there is space. What the journal has already when the cluster's
- * log is replayed is compared with it, entry by entry. A journal that differs or is damaged is replaced, and never stops the member.
+ * Writes the entries that a member applies to a local journal, so that the journal tools also work on a member. The
+ * replicated log is authoritative: a nearly full disk suspends the journal, and a new one starts from a snapshot once
+ * there is space. During replay, entries already in the journal are compared with the log. A journal that differs or is
+ * damaged is replaced, and never stops the member.
  *
- * <p>Used by the service's thread; closed by another one once that has ended.
+ * <p>Used by the service thread, and closed by another thread after that has ended.
  */
 public final class MemberJournal implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberJournal.class);
@@ -52,10 +53,10 @@ public final class MemberJournal implements AutoCloseable {
     private long nextSpaceCheckNs = System.nanoTime();
 
     /**
-     * A journal that takes nothing before it is opened.
+     * Creates a journal that ignores entries until it is opened.
      *
-     * @param settings a context that was not concluded, each time that it is asked.
-     * @param engine   whose state a resumed journal begins with.
+     * @param settings supplies a new, unconcluded context on each call.
+     * @param engine provides the snapshot from which a resumed journal starts.
      */
     public MemberJournal(
             final Supplier<Journal.Context> settings,
@@ -71,8 +72,8 @@ public final class MemberJournal implements AutoCloseable {
     }
 
     /**
-     * Begins where the state stands. A journal that ends before is set aside: it cannot be continued without a gap. So is one that is
-     * damaged, as it may be after a loss of power: what it held is in the cluster's log.
+     * Opens the journal at the position of the engine's state. A journal that does not contain that position, or is
+     * damaged, for example by a power loss, is set aside. Its entries are still in the replicated log.
      */
     void open(final long position) {
         if (disk.isNearlyFull()) {
@@ -113,7 +114,10 @@ public final class MemberJournal implements AutoCloseable {
         }
     }
 
-    /** Snapshots beyond the journal may hold entries that the cluster has lost, and the next one would be built on them. */
+    /**
+     * Sets aside snapshots beyond the journal's end. They may contain entries that the cluster has lost, and the next
+     * snapshot would be built on them.
+     */
     private void setSnapshotsAside(final long journalEnd) {
         final Path beyond = new SnapshotStore(lock.directory()).setAsideBeyond(journalEnd);
         if (beyond != null) {
@@ -121,7 +125,10 @@ public final class MemberJournal implements AutoCloseable {
         }
     }
 
-    /** Finds damage before anything is compared: then the journal can still begin anew where the state does. */
+    /**
+     * Reads the rest of the journal to detect damage before the comparison starts, while a new journal can still begin
+     * at the loaded state.
+     */
     private static void requireWhole(final Journal opened, final long position) {
         try (JournalReader reader = opened.reader(position)) {
             int entries;
@@ -140,7 +147,7 @@ public final class MemberJournal implements AutoCloseable {
         resume();
     }
 
-    /** Where the journal begins: retention may have removed more of it than the cluster's snapshot covers. */
+    /** Returns the journal's first position. Retention may have deleted more than the cluster's snapshot covers. */
     private long begin() {
         try (JournalReader reader = JournalReader.openOldest(settings.get().directory())) {
             return reader.position();
@@ -164,15 +171,15 @@ public final class MemberJournal implements AutoCloseable {
         return opened;
     }
 
-    /** On the member's directory, which it holds with or without a journal. */
+    /** Returns the lock on the data directory, which the member holds even without a journal. */
     JournalDirectoryLock lock() {
         return lock;
     }
 
     /**
-     * Takes an entry, before it is applied.
+     * Appends an entry, or compares it with the journal during replay. Call before the entry is applied.
      *
-     * @param sessionId that sent it; 0 for the host.
+     * @param sessionId the sender's session, or 0 for the host.
      */
     void append(
             final long position,
@@ -240,7 +247,7 @@ public final class MemberJournal implements AutoCloseable {
         }
     }
 
-    /** Writes what was taken: 1 if there was something. */
+    /** Commits the open batch. Returns 1 if there was one, otherwise 0. */
     int commit() {
         final JournalAppender target = appender;
         if (target == null || !isBatchOpen) {
@@ -255,7 +262,7 @@ public final class MemberJournal implements AutoCloseable {
         return 1;
     }
 
-    /** Writes what was taken, and looks at the disk now and then. */
+    /** Commits the open batch, and periodically suspends or resumes the journal according to the free space. */
     int work(final long nowNs) {
         final int workCount = commit();
         if (nowNs - nextSpaceCheckNs >= 0) {
@@ -273,7 +280,7 @@ public final class MemberJournal implements AutoCloseable {
         return new JournalException("the disk is nearly full, with " + disk.freeBytes() + " bytes free");
     }
 
-    /** The journal cannot be continued after a gap, so its files are given up for deletion. */
+    /** Stops journaling. The journal cannot continue after a gap, so its files are set aside for deletion. */
     private void suspend(final RuntimeException why) {
         appender = null;
         isBatchOpen = false;
@@ -302,7 +309,7 @@ public final class MemberJournal implements AutoCloseable {
         }
     }
 
-    /** Pauses the member while the snapshot is written. */
+    /** Starts a new journal from a snapshot of the current state. The member pauses while the snapshot is written. */
     private void resume() {
         try {
             setAside();
@@ -310,7 +317,7 @@ public final class MemberJournal implements AutoCloseable {
             if (engine.position() > 0) {
                 final SnapshotStore store = new SnapshotStore(lock.directory());
                 store.publish(engine);
-                // No journal follows the older ones.
+                // Older snapshots are useless without the journal that followed them.
                 store.prune(1);
             }
             openOwn(engine.position());

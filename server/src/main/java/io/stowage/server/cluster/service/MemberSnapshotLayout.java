@@ -1,8 +1,9 @@
 package io.stowage.server.cluster.service;
 
 /**
- * The frames by which a member's state travels in a snapshot of Aeron Cluster, behind Aeron's own list of sessions: one BEGIN, a
- * SESSION for each that is known, as many PIECEs as the engine's snapshot takes, one END. Little endian.
+ * The layout of a member's state in an Aeron Cluster snapshot. After Aeron's own session list come one BEGIN frame, a
+ * SESSION frame for each session, the engine's snapshot split into PIECE frames, and one END frame. All fields are
+ * little-endian.
  *
  * <pre>
  *   0                   1                   2                   3
@@ -34,7 +35,7 @@ final class MemberSnapshotLayout {
     static final int SECOND_OFFSET = FIRST_OFFSET + Long.BYTES;
     static final int LENGTH = SECOND_OFFSET + Long.BYTES;
 
-    /** Bytes of a piece: fits into a message of any term length that a member may have. */
+    /** The maximum payload of a PIECE frame, in bytes. It fits into a message at every permitted term length. */
     static final int PIECE_LENGTH = 7 << 10;
 
     private MemberSnapshotLayout() {}

@@ -13,8 +13,8 @@ import org.agrona.collections.Long2LongHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the state of a member from frames, which come in order or are refused. The engine's part goes by way of a file among the
- * snapshots of the data directory, where tools find it as the base of the journal that begins behind it.
+ * Reads a member's state from snapshot frames, and rejects frames that are out of order. The engine's part is written
+ * to a snapshot file in the data directory, which tools use as the base of the member's journal.
  */
 final class MemberSnapshotReader implements AutoCloseable {
     private static final ClusterSession.State[] STATES = ClusterSession.State.values();
@@ -28,12 +28,11 @@ final class MemberSnapshotReader implements AutoCloseable {
     private long stateHash;
     private boolean isDone;
 
-    /** Reads nothing yet. */
     MemberSnapshotReader(final Path home) {
         this.home = home;
     }
 
-    /** Whether the last frame was seen. */
+    /** Returns whether the END frame has been read. */
     boolean isDone() {
         return isDone;
     }
@@ -58,7 +57,9 @@ final class MemberSnapshotReader implements AutoCloseable {
         }
     }
 
-    /** Puts what was read in place of the engine's state. */
+    /**
+     * Replaces the engine's state with the snapshot. If {@code isKept}, the snapshot file stays in the data directory.
+     */
     void load(final Engine engine, final boolean isKept) {
         final SnapshotIntake taken = intake;
         require(isDone && taken != null, "it ends too early");
@@ -70,7 +71,7 @@ final class MemberSnapshotReader implements AutoCloseable {
         }
     }
 
-    /** Tells a session what the snapshot knows of it. */
+    /** Restores a session's saved state from the snapshot. */
     void restore(final ClusterSession session) {
         final long saved = states.get(session.id());
         require(saved != NOT_SAVED, "session " + session.id() + " is missing in it");

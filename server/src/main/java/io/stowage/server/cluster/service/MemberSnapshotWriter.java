@@ -12,13 +12,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Writes the state of a member as frames. */
 final class MemberSnapshotWriter {
-    /** Takes the frames, in order. */
+    /** Receives the snapshot's frames in order. */
     @FunctionalInterface
     interface Sink {
         /**
-         * One frame, valid during the call.
+         * Handles one frame.
          *
-         * @param buffer with the frame at 0.
+         * @param buffer holds the frame at offset 0, and is valid only during the call.
          */
         void onFrame(DirectBuffer buffer, int length);
     }

@@ -10,7 +10,7 @@ import io.stowage.server.cluster.session.ClusterSessions;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 
-/** Carries the state of a member into the cluster's archive, and back. */
+/** Writes a member's state to an Aeron Cluster snapshot, and reads it back. */
 final class MemberSnapshots {
     private static final int FRAGMENT_LIMIT = 10;
 

@@ -57,16 +57,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The engine as a service of Aeron Cluster. What the log delivers is screened, journaled and applied, alike on every member;
- * refused requests are answered and leave no trace. The leader alone answers, and executes queries.
+ * Runs the engine as a service of Aeron Cluster. Every member validates, journals and applies the log's entries
+ * identically; invalid requests reach neither journal nor engine. Only the leader replies and executes queries.
  *
- * <p>A callback that fails ends the member: see {@link MemberFailure}. Belongs to the thread of Aeron's service container.
+ * <p>A failure in a callback stops the member: see {@link MemberFailure}. Confined to the thread of Aeron's service
+ * container.
  */
 public final class StowageService implements ClusteredService {
     private static final Logger LOGGER = LoggerFactory.getLogger(StowageService.class);
 
     private static final long TICK_TIMER = 1;
-    /** Time that a refused client has to read why, before its session is closed, milliseconds of the log. */
+    /** How long a refused client has to read the reason before its session is closed, in log time. */
     private static final long REFUSAL_LINGER_MS = 200;
 
     private final ClusterMemberContext ctx;
@@ -150,7 +151,7 @@ public final class StowageService implements ClusteredService {
             }
             final boolean isFirstState = snapshotImage == null && engine.isStarted();
             if (isFirstState) {
-                // The journal of this member begins behind it.
+                // This member's journal starts from this snapshot.
                 new SnapshotStore(ctx.directory()).publish(engine);
             }
             final MachineSetup machine = new MachineSetup(ctx.machine());
@@ -162,7 +163,7 @@ public final class StowageService implements ClusteredService {
             upgrade.markLoaded();
             coordinator().begin();
             if (isFirstState) {
-                // Of the server before: numbers of the cluster's own sessions must not be taken for them.
+                // Close the former server's sessions, so that the cluster's session IDs are not confused with them.
                 apply(engine.timestampMs(), hostFrames.sessionClosed(HostEntryFrames.ALL_SESSIONS));
                 if (ctx.isFirstStateCopy()) {
                     raiseChunkIds();
@@ -199,7 +200,7 @@ public final class StowageService implements ClusteredService {
             sessions.add(session);
             replies().onOpened(session);
             if (!hasRoom) {
-                // The leader has it closed: what other members are configured to take does not matter.
+                // Only the leader closes it, so the other members' session limits do not matter.
                 replies().endLater(session);
             }
         } catch (final RuntimeException | Error e) {
@@ -303,8 +304,7 @@ public final class StowageService implements ClusteredService {
             this.leadershipTermId = leadershipTermId;
             coordinator().beginTerm(leaderMemberId, leadershipTermId, logPosition);
             if (engine.isStarted()) {
-                // By the new leader's clock: that of the one before may have been hours ahead, and the next tick as far
-                // away.
+                // Reschedule by the new leader's clock. If the previous one was hours ahead, so is the pending tick.
                 scheduleTick(timestamp + ctx.tickIntervalMs());
             }
         } catch (final RuntimeException | Error e) {
@@ -313,8 +313,9 @@ public final class StowageService implements ClusteredService {
     }
 
     /**
-     * An exception here is reported by Aeron Cluster, and the snapshot is none: the state is not touched by it. Where the archive takes no
-     * recording, Aeron Cluster ends the member before this is called.
+     * Writes the member's state to a cluster snapshot. After an exception, Aeron Cluster reports it and discards the
+     * snapshot; the state is unaffected. If the archive refuses the recording, Aeron Cluster terminates the member
+     * before calling this.
      */
     @Override
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
@@ -329,7 +330,7 @@ public final class StowageService implements ClusteredService {
 
     @Override
     public int doBackgroundWork(final long nowNs) {
-        // Aeron Cluster calls this from within its own waiting too, in the middle of a callback.
+        // Aeron Cluster also calls this while it idles inside another callback.
         if (isBusy) {
             return 0;
         }
@@ -439,7 +440,10 @@ public final class StowageService implements ClusteredService {
         }
     }
 
-    /** All members have agreed to a level of the rules: each writes the same entry here. */
+    /**
+     * Handles {@code RaiseMembers}, sent once all members accept a higher feature level. Each member applies the same
+     * entry.
+     */
     private void onRaise(
             final ClusterSession session, final long timestamp, final DirectBuffer buffer, final int offset) {
         raise.wrapAndApplyHeader(buffer, offset, messageHeader);
@@ -465,7 +469,10 @@ public final class StowageService implements ClusteredService {
         return (level, release) -> apply(timestamp, hostFrames.raiseLevel(level, release));
     }
 
-    /** Not from the log: this member is alone, and all others begin with the snapshot that it takes next. */
+    /**
+     * Skips the chunk IDs that a copied initial state may not know. This bypasses the replicated log, which is safe
+     * because this member runs alone and the others start from its next snapshot.
+     */
     private void raiseChunkIds() {
         if (upgrade.raiseAlone(raiseEntry(engine.timestampMs())) >= RulesLevel.V0_3) {
             final long first = NewChunkIds.first(
@@ -509,7 +516,10 @@ public final class StowageService implements ClusteredService {
         apply(timestamp, HostEntryFrames.HOST_SESSION, hostFrames.buffer(), 0, length);
     }
 
-    /** A new leader's clock may be behind that of the one before. From level 2 of the rules on the log's time goes back with it. */
+    /**
+     * Journals and applies an entry. If a new leader's clock is behind the previous one's, log time goes back with it
+     * from feature level 2.
+     */
     private void apply(
             final long timestamp, final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
         final long timestampMs =
@@ -599,7 +609,10 @@ public final class StowageService implements ClusteredService {
         }
     }
 
-    /** The event that began it lies before the snapshot, and is not replayed. Known while the service starts. */
+    /**
+     * Returns the leadership term of the loaded snapshot, because the event that began the term is not replayed. Works
+     * only while the service starts.
+     */
     private static long termOfSnapshot(final Cluster starting) {
         final CountersReader counters = starting.aeron().countersReader();
         return RecoveryState.getLeadershipTermId(

@@ -1,8 +1,8 @@
 /**
- * The engine as a service of Aeron Cluster: what the log delivers is screened, journaled and applied, alike on every member.
+ * The engine as a service of Aeron Cluster: every member validates, journals and applies the log's entries identically.
  *
- * <p>{@link io.stowage.server.cluster.service.StowageService} has the callbacks. All of them run on one thread, and what they need of the
- * rest of the member is in {@code MemberHost}.
+ * <p>{@link io.stowage.server.cluster.service.StowageService} has the callbacks. They all run on one thread, and reach
+ * the rest of the member through {@code MemberHost}.
  */
 @NullMarked
 package io.stowage.server.cluster.service;

@@ -31,8 +31,9 @@ import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may ask this member's archive, which keeps the replicated log. The member's own process may do everything; other members and operators, who have to prove
- * themselves, may read. Members of version 0.1 can prove nothing here: as long as some may be about, whoever asks may read.
+ * Access control for a member's archive, which stores the replicated log. The member's own process has full access, and
+ * authenticated members and operators may read. Members of version 0.1 cannot authenticate to an archive, so anonymous
+ * reads are allowed while the cluster may contain any.
  */
 public final class ArchiveAccess implements AuthorisationService {
     private static final int KEY_LENGTH = 32;
@@ -61,17 +62,17 @@ public final class ArchiveAccess implements AuthorisationService {
     private final BooleanSupplier isOpenToReaders;
 
     /**
-     * Access to the archive of one member.
+     * Creates the access control for one archive.
      *
-     * @param settings        source of the key that only this process knows.
-     * @param isOpenToReaders whether who proves nothing may read; asked by the archive's thread.
+     * @param settings provides the randomness for a key that only this process knows.
+     * @param isOpenToReaders whether anonymous clients may read; called on the archive's thread.
      */
     public ArchiveAccess(final SessionContext settings, final BooleanSupplier isOpenToReaders) {
         settings.random().nextBytes(ownKey);
         this.isOpenToReaders = isOpenToReaders;
     }
 
-    /** For the clients of this process. */
+    /** Returns the credentials that give this process's archive clients full access. */
     public CredentialsSupplier own() {
         return new CredentialsSupplier() {
             @Override
@@ -86,7 +87,7 @@ public final class ArchiveAccess implements AuthorisationService {
         };
     }
 
-    /** Of the archive, which has a thread of its own. */
+    /** Creates the archive's authenticator, which runs on the archive's thread. */
     public Authenticator authenticator(final UUID clusterId, final long rulesHash, final SessionContext settings) {
         return new Door(new ClusterAuthenticator(clusterId, rulesHash, settings, true, () -> false));
     }
@@ -107,7 +108,10 @@ public final class ArchiveAccess implements AuthorisationService {
         return principal != null && (principal.role() == Role.MEMBER || principal.role() == Role.OPERATOR);
     }
 
-    /** Lets this process in by its key, and leaves the others to the cluster's rules. */
+    /**
+     * Accepts this process by its key and anonymous readers if allowed, and delegates all others to the cluster's
+     * authenticator.
+     */
     private final class Door implements Authenticator {
         private final Authenticator others;
         private final LongHashSet owners = new LongHashSet();

@@ -14,12 +14,13 @@ import org.agrona.DirectBuffer;
 /**
  * Notifies clients whose sessions a new leader has closed.
  *
- * <p>A member that wins the first election after its start closes all sessions as timed out, and Aeron Cluster tells none of their clients
- * ({@code SessionManager.prepareSessionsForNewTerm}). They would wait for news of a leader until their own timeout, which can make chunks
- * unresponsive. So the reply channel outlives its session until it has carried a {@code SessionEvent}. Belongs to the service's thread.
+ * <p>A member that wins the first election after its start closes all sessions as timed out, and Aeron Cluster notifies
+ * none of their clients ({@code SessionManager.prepareSessionsForNewTerm}). They would wait for a new leader until
+ * their own timeout, which can make chunks unresponsive. The reply channel is therefore kept open until it has carried
+ * a {@code SessionEvent}. Confined to the service thread.
  */
 final class CloseNotices {
-    /** For the channel to connect. A client that is gone never does. */
+    /** How long to wait for the channel to connect, which it never does if the client is gone. */
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Aeron aeron;
@@ -42,7 +43,7 @@ final class CloseNotices {
         pending.add(new Notice(channel, System.nanoTime() + TIMEOUT_NS));
     }
 
-    /** Returns how many were sent or given up. */
+    /** Advances the pending notices, and returns how many were sent or abandoned. */
     int work() {
         int workCount = 0;
         for (int i = pending.size() - 1; i >= 0; i--) {

@@ -15,24 +15,25 @@ import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Has {@link Admission} judge the credentials of who wants a session, and nothing else: whatever else is wrong with a connect request is told by the
- * service, which can say what it is. Runs on the consensus module's thread. Only the leader decides on sessions; on who wants to copy
- * the log, each member that is asked. Those who want to copy have no session yet and share one number: of two who ask at the same moment
- * one is rejected, and tries again.
+ * Authenticates clients for Aeron Cluster, using {@link Admission}. It checks only credentials; the service reports
+ * other problems with a connect request, because it can give a reason. Runs on the consensus module's thread. The
+ * leader authenticates sessions, and any member authenticates requests to copy the log. Those requests share one
+ * session ID, so if two arrive at once, one is rejected and retries.
  *
- * <p>The credentials are a {@code ConnectRequest}, the challenge is a {@code Challenge}, its answer a {@code ChallengeResponse}, as
- * a standalone server would exchange them. Without secrets, everybody is accepted where all members are on loopback, and nobody
- * elsewhere: where a client is, cannot be seen here.
+ * <p>The messages are those of a standalone server: {@code ConnectRequest}, {@code Challenge} and
+ * {@code ChallengeResponse}. The client's address is not available here. Without secrets, all clients are therefore
+ * accepted if all members are on loopback, and none otherwise.
  */
 public final class ClusterAuthenticator implements Authenticator {
     /**
-     * Handshakes that may be under way beside all sessions. Aeron Cluster counts them with the sessions before it shows their credentials,
-     * and has none give way, so a tight limit lets connects that hang shut everybody out. It would save nothing either: a connect beyond
-     * the limit holds a response channel as long as one within it. Sessions are limited by the service, by their roles.
+     * The number of handshakes allowed in addition to the session limit. Aeron Cluster counts handshakes as sessions
+     * before authentication and never evicts them, so with a tight limit, stalled connections would lock out all
+     * clients. A tight limit would not save resources either: a rejected connection holds a response channel just as
+     * long. The service enforces the real session limits, by role.
      */
     public static final int SPARE_HANDSHAKES = 1 << 16;
 
-    /** Each costs the check of a proof, or of some. */
+    /** The limit on proofs in one challenge response, because each takes time to verify. */
     private static final int MOST_ANSWERS = 4;
 
     private static final String NO_ADDRESS = "";
@@ -49,7 +50,7 @@ public final class ClusterAuthenticator implements Authenticator {
     private final ConnectFrame connect = new ConnectFrame();
     private final ProofFrame answer = new ProofFrame();
 
-    /** What is known of a client that has no session yet. */
+    /** The state of a handshake in progress. */
     private static final class Handshake {
         private final ClientClaim claim;
         private final long deadlineMs;
@@ -63,7 +64,6 @@ public final class ClusterAuthenticator implements Authenticator {
         }
     }
 
-    /** An authenticator of one member. */
     public ClusterAuthenticator(
             final UUID clusterId,
             final long rulesHash,
@@ -80,14 +80,14 @@ public final class ClusterAuthenticator implements Authenticator {
         this.timeoutMs = TimeUnit.NANOSECONDS.toMillis(settings.handshakeTimeoutNs());
     }
 
-    /** Handshakes under way at the same time; more are rejected. */
+    /** Returns the limit on concurrent handshakes, above which connections are rejected. */
     int maxHandshakes() {
         return maxHandshakes;
     }
 
     @Override
     public void onConnectRequest(final long sessionId, final byte[] encodedCredentials, final long nowMs) {
-        // Nobody is told of a client that gave up: its handshake is found here by its age, the oldest first.
+        // Aeron does not report abandoned handshakes, so expire them here, oldest first.
         while (!handshakes.isEmpty() && nowMs - handshakes.firstEntry().getValue().deadlineMs > 0) {
             handshakes.pollFirstEntry();
         }
@@ -115,7 +115,7 @@ public final class ClusterAuthenticator implements Authenticator {
                 settings.random().nextBytes(handshake.nonce);
                 final UnsafeBuffer challenge = ProofFrame.challenge(
                         handshake.claim.correlationId(), sessionProxy.sessionId(), handshake.nonce);
-                // Where it cannot be sent now, this is called again.
+                // If the challenge cannot be sent now, Aeron calls this method again.
                 sessionProxy.challenge(challenge.byteArray());
             }
         }
@@ -133,7 +133,10 @@ public final class ClusterAuthenticator implements Authenticator {
         }
     }
 
-    /** Where two share a number, the answer of one meets the challenge of the other: that says nothing of their secrets. */
+    /**
+     * Returns whether a response is from the client that was challenged. If two clients share a session ID, a mismatch
+     * does not mean that a secret is wrong.
+     */
     private boolean isAnswerOf(final ClientClaim claim, final byte[] answers) {
         return answer.wrap(new UnsafeBuffer(answers), 0, answers.length)
                 && answer.claim().role() == claim.role()
@@ -174,7 +177,7 @@ public final class ClusterAuthenticator implements Authenticator {
         sessionProxy.reject();
     }
 
-    /** Answers may follow one another, each by another secret of the client; one that is right is enough. */
+    /** Returns whether a response contains a valid proof. A client may send several, one for each of its secrets. */
     private boolean isProof(final long sessionId, final Handshake handshake, final byte[] answers) {
         final UnsafeBuffer buffer = new UnsafeBuffer(answers);
         int offset = 0;

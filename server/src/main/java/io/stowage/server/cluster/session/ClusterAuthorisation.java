@@ -5,8 +5,8 @@ import io.stowage.codecs.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may ask Aeron Cluster itself for something: a snapshot, or what a backup needs. Only an operator may; what sessions may
- * send through the log is judged elsewhere.
+ * Restricts Aeron Cluster's administrative requests, such as snapshots and backup queries, to operators. Commands sent
+ * through the log are authorised elsewhere.
  */
 public final class ClusterAuthorisation implements AuthorisationService {
     @Override

@@ -11,8 +11,9 @@ import java.util.UUID;
 import org.agrona.DirectBuffer;
 
 /**
- * Answers the connect request that a client sends as its first message, once Aeron Cluster has authenticated it. It comes out of
- * the log, so every member asks {@link Admission}, and notes the same verdict. Belongs to the service's thread.
+ * Handles the connect request that a client sends as its first message, after Aeron Cluster has authenticated it. The
+ * request passes through the log, so every member gets the same result from {@link Admission}. Confined to the service
+ * thread.
  */
 public final class ClusterHandshake {
     private final Admission admission;
@@ -34,7 +35,10 @@ public final class ClusterHandshake {
                 clusterId.getMostSignificantBits(), clusterId.getLeastSignificantBits(), memberId, maxCommandLength);
     }
 
-    /** False where the frame is malformed, and nothing was done. */
+    /**
+     * Accepts or refuses a session. Returns false, and does nothing, if the frame is malformed or the session was
+     * already refused.
+     */
     public boolean onConnect(
             final ClusterSession session,
             final long timestampMs,

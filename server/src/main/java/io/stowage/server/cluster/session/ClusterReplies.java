@@ -23,9 +23,9 @@ import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries what the leader answers to its sessions, each on a publication of this service's own, added without waiting. A
- * follower has none. What becomes of a frame never changes the state: a client that is too slow loses its session by way of the
- * log. Belongs to the service's thread.
+ * Sends the leader's replies and events to client sessions. The service adds a publication for each session
+ * asynchronously; a follower has none. The outcome of a send never changes the state directly: a slow client's session
+ * is closed through the log. Confined to the service thread.
  */
 public final class ClusterReplies implements ReplySink {
     private final ClusterSessions sessions;
@@ -63,7 +63,7 @@ public final class ClusterReplies implements ReplySink {
         this.errorHandler = errorHandler;
     }
 
-    /** Begins to answer all sessions. */
+    /** Opens reply channels to all sessions, when this member becomes the leader. */
     public void lead() {
         isLeading = true;
         for (int i = 0; i < sessions.size(); i++) {
@@ -72,7 +72,7 @@ public final class ClusterReplies implements ReplySink {
         }
     }
 
-    /** Answers nobody any more. */
+    /** Closes all reply channels, when this member loses leadership. */
     public void follow() {
         isLeading = false;
         for (int i = 0; i < sessions.size(); i++) {
@@ -86,7 +86,10 @@ public final class ClusterReplies implements ReplySink {
         return isLeading;
     }
 
-    /** The term that frames name from now on. A new leader reads it in the log after it has begun to answer. */
+    /**
+     * Sets the leadership term in the headers of outgoing frames. A new leader reads its term from the log only after
+     * it has opened the reply channels.
+     */
     public void leadershipTermId(final long value) {
         leadershipTermId = value;
         for (int i = 0; i < sessions.size(); i++) {
@@ -94,7 +97,7 @@ public final class ClusterReplies implements ReplySink {
         }
     }
 
-    /** The time of the log that frames name from now on. */
+    /** Sets the log time in the headers of outgoing frames. */
     public void timestampMs(final long value) {
         timestampMs = value;
     }
@@ -118,17 +121,17 @@ public final class ClusterReplies implements ReplySink {
         }
     }
 
-    /** Frames that had to wait because a response channel was full. */
+    /** Returns the number of frames that were queued because a response channel was full. */
     public long queuedCount() {
         return queuedCount;
     }
 
-    /** Frames handed to sessions. */
+    /** Returns the number of frames passed to sessions. */
     public long sentCount() {
         return sentCount;
     }
 
-    /** What clients have not taken yet, bytes. */
+    /** Returns the bytes currently queued for clients. */
     public long waitingBytes() {
         long bytes = 0;
         for (int i = 0; i < attended.size(); i++) {
@@ -138,7 +141,7 @@ public final class ClusterReplies implements ReplySink {
         return bytes;
     }
 
-    /** Publications that are there now, and frames that waited. */
+    /** Completes pending publications and sends queued frames. Returns the work count. */
     public int work() {
         int workCount = closeNotices.work();
         for (int i = attended.size() - 1; i >= 0; i--) {
@@ -156,7 +159,10 @@ public final class ClusterReplies implements ReplySink {
         return workCount;
     }
 
-    /** Asks the consensus module to close the sessions that cannot be answered; only where Aeron Cluster allows it. */
+    /**
+     * Requests the consensus module to close the sessions marked by {@link #endLater}. Call only from callbacks in
+     * which Aeron Cluster allows this.
+     */
     public void endThoseThatMust() {
         if (!someMustEnd) {
             return;
@@ -171,7 +177,7 @@ public final class ClusterReplies implements ReplySink {
         someMustEnd = someAreLeft;
     }
 
-    /** Has a session closed by way of the log; nothing where this member does not lead. */
+    /** Marks a session to be closed through the log. Does nothing on a follower. */
     public void endLater(final ClusterSession session) {
         if (isLeading) {
             session.endLater();
@@ -179,7 +185,7 @@ public final class ClusterReplies implements ReplySink {
         }
     }
 
-    /** Memory of queues that were not needed lately. */
+    /** Frees the memory of reply queues that have not been used recently. */
     public void tick() {
         for (int i = 0; i < sessions.size(); i++) {
             final ReplyChannel replies = sessions.at(i).replies();
@@ -189,14 +195,14 @@ public final class ClusterReplies implements ReplySink {
         }
     }
 
-    /** Sends a frame to a session, or keeps it; nothing where this member does not lead. */
+    /** Sends or queues a frame for a session. Does nothing on a follower. */
     void send(final ClusterSession session, final DirectBuffer buffer, final int offset, final int length) {
         if (!trySend(session, buffer, offset, length)) {
             replyIsTooLong(session, buffer, offset, length);
         }
     }
 
-    /** Answers that something was done which is no matter of the engine. */
+    /** Sends an OK reply to a request that was handled outside the engine. */
     public void accept(final ClusterSession session, final long correlationId, final long position) {
         refuse(session, correlationId, position, ResultCode.OK, Reason.NONE, 0, 0);
     }
@@ -219,7 +225,8 @@ public final class ClusterReplies implements ReplySink {
     @Override
     public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
         if (LogSession.isOfDatagrams(sessionId)) {
-            // A leader without a door may still apply what the one before took in: nobody waits for that here.
+            // A leader without a datagram listener may still apply frames that its predecessor received. No chunk
+            // awaits those replies here.
             if (chunks != null) {
                 sentCount++;
                 chunks.reply(sessionId, buffer, offset, length);
@@ -245,7 +252,7 @@ public final class ClusterReplies implements ReplySink {
         }
     }
 
-    /** False where the channel cannot carry so long a frame. */
+    /** Sends or queues a frame. Returns false only if it is too long for the channel. */
     private boolean trySend(
             final ClusterSession session, final DirectBuffer buffer, final int offset, final int length) {
         final ReplyChannel replies = session.replies();

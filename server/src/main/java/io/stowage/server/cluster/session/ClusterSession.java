@@ -13,17 +13,17 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client of the cluster. Every member knows who it is and whether its connect request was accepted, for that decides what
- * becomes of its commands; the way back to it is the leader's alone. Belongs to the service's thread.
+ * A client session in a cluster. Every member knows its identity and whether its connect request was accepted, because
+ * these determine how its commands are handled. Only the leader has a reply channel. Confined to the service thread.
  */
 public final class ClusterSession implements Speaker {
-    /** What its connect request, which comes through the log like everything else, has led to. */
+    /** The outcome of the session's connect request. Snapshots store the ordinals, so the order is fixed. */
     public enum State {
-        /** None was seen yet. */
+        /** No connect request has arrived yet. */
         NEW,
-        /** Accepted: its commands are taken. */
+        /** Accepted: the session may send requests. */
         OPEN,
-        /** Refused: it is told why, and closed. */
+        /** Refused: the client is sent the reason, and the session is closed. */
         REFUSED
     }
 
@@ -67,7 +67,7 @@ public final class ClusterSession implements Speaker {
         return principal.sender();
     }
 
-    /** Where it wants to be answered; null where no member will open that. */
+    /** Returns the response channel that the client requested, or null if it is not acceptable. */
     @Nullable
     ResponseChannel channel() {
         return channel;
@@ -81,7 +81,7 @@ public final class ClusterSession implements Speaker {
         return state == State.OPEN;
     }
 
-    /** Time of the log, milliseconds, at which it was refused. */
+    /** Returns the log time at which the session was refused. */
     public long refusedAtMs() {
         return refusedAtMs;
     }
@@ -95,19 +95,19 @@ public final class ClusterSession implements Speaker {
         refusedAtMs = timestampMs;
     }
 
-    /** As a snapshot has it. */
+    /** Restores the state saved in a snapshot. */
     public void restore(final State saved, final long savedRefusedAtMs) {
         state = saved;
         refusedAtMs = savedRefusedAtMs;
     }
 
-    /** The way back to it; null on members that do not lead. */
+    /** Returns the reply channel, or null on a follower. */
     @Nullable
     ReplyChannel replies() {
         return replies;
     }
 
-    /** Begins to answer it. */
+    /** Creates the session's reply channel, which the caller must open. */
     ReplyChannel answered(final ReplyMemory memory, final long leadershipTermId) {
         headerEncoder.leadershipTermId(leadershipTermId);
         final ReplyChannel begun = new ReplyChannel(memory, egressHeader);
@@ -116,7 +116,7 @@ public final class ClusterSession implements Speaker {
         return begun;
     }
 
-    /** This member has become the leader while the session existed. */
+    /** Records that the session already existed when this member became the leader. */
     void inherit() {
         isInherited = true;
     }
@@ -125,7 +125,7 @@ public final class ClusterSession implements Speaker {
         return isInherited;
     }
 
-    /** Answers it no longer. */
+    /** Detaches the reply channel without closing it. */
     void unanswered() {
         replies = null;
         attended = false;
@@ -140,7 +140,10 @@ public final class ClusterSession implements Speaker {
         headerEncoder.timestamp(value);
     }
 
-    /** Whether every turn looks at it: its publication is awaited, or frames wait. */
+    /**
+     * Returns whether the session is polled in each duty cycle, because its publication is being added or frames are
+     * queued.
+     */
     boolean attended() {
         return attended;
     }
@@ -149,7 +152,7 @@ public final class ClusterSession implements Speaker {
         attended = value;
     }
 
-    /** Whether the leader has to end it: it cannot be answered any more. */
+    /** Returns whether the leader has marked the session to be closed. */
     boolean mustEnd() {
         return mustEnd;
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** All sessions of the cluster, in the order of their ids. Belongs to the service's thread; reading it does not allocate. */
+/** The cluster's client sessions, sorted by ID. Confined to the service thread; reads do not allocate. */
 public final class ClusterSessions {
     private final Long2ObjectHashMap<ClusterSession> byId = new Long2ObjectHashMap<>();
     private final List<ClusterSession> ordered = new ArrayList<>();
@@ -22,12 +22,12 @@ public final class ClusterSessions {
         return ordered.size();
     }
 
-    /** 0 to {@link #size()} - 1, ids ascending. */
+    /** Returns the session at an index from 0 to {@link #size()} - 1, in ascending order of ID. */
     public ClusterSession at(final int index) {
         return ordered.get(index);
     }
 
-    /** Of all that were seen, open or not. */
+    /** Returns the highest session ID seen, including closed sessions. */
     public long newestId() {
         return newestId;
     }
@@ -40,7 +40,10 @@ public final class ClusterSessions {
         return count;
     }
 
-    /** Whether the sessions of others leave room for a new one of this role; those of members are few, and always do. */
+    /**
+     * Returns whether the session limits allow another session of this role. Members are always allowed, since they are
+     * few.
+     */
     public boolean haveRoomFor(final Role role, final int maxSessions) {
         return role == Role.MEMBER
                 || SessionShares.hasRoom(role, maxSessions, ordered.size() - countOf(Role.MEMBER), this::countOf);

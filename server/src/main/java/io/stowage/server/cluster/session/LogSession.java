@@ -4,34 +4,34 @@ import io.stowage.codecs.Role;
 import io.stowage.engine.state.RulesLevel;
 
 /**
- * Numbers of sessions as a member's journal and engine see them. Of two sessions of a chunk the one with the greater number speaks, be it a stream or the datagrams of a
- * leader's door; so both are numbered in one order:
+ * Maps sessions to the session IDs that a member's journal and engine use. A chunk's session with a higher ID
+ * supersedes its others, so Aeron sessions and datagram sessions must be numbered in one order:
  *
  * <pre>
- *   stream of a chunk       session of Aeron Cluster &lt;&lt; 32
- *   datagrams of a chunk    newest session of Aeron Cluster when it was opened &lt;&lt; 32 | count of the door, from 1
- *   everybody else, and all below level 2 of the rules    session of Aeron Cluster
+ *   Aeron session of a chunk               cluster session ID &lt;&lt; 32
+ *   datagram session of a chunk            newest cluster session ID at its opening &lt;&lt; 32 | counter, from 1
+ *   other roles, or below feature level 2  cluster session ID
  * </pre>
  */
 public final class LogSession {
     private LogSession() {}
 
-    /** Of a session of Aeron Cluster. */
+    /** Returns the engine's session ID for an Aeron Cluster session. */
     public static long ofStream(final ClusterSession session, final int level) {
         return session.role() == Role.CHUNK && level >= RulesLevel.V0_2 ? session.id() << Integer.SIZE : session.id();
     }
 
-    /** Of a session at a door. */
+    /** Returns the engine's session ID for a datagram session. */
     public static long ofDatagrams(final long newestStream, final int count) {
         return newestStream << Integer.SIZE | Integer.toUnsignedLong(count);
     }
 
-    /** Whether it speaks in datagrams. */
+    /** Returns whether an engine session ID belongs to a datagram session. */
     static boolean isOfDatagrams(final long number) {
         return number >>> Integer.SIZE != 0 && (int) number != 0;
     }
 
-    /** The session of Aeron Cluster behind a number that is none of datagrams. */
+    /** Returns the Aeron Cluster session ID for an engine session ID, which must not be that of a datagram session. */
     static long stream(final long number) {
         return number >>> Integer.SIZE == 0 ? number : number >>> Integer.SIZE;
     }

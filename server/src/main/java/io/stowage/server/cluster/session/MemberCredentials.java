@@ -12,8 +12,8 @@ import java.util.UUID;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * By which a member proves to the others who it is. It answers a challenge by each secret that it has, the first one first: while secrets are changed, the
- * others may know only one of them. For one thread.
+ * The credentials with which a member authenticates to the others. It answers a challenge with one proof for each of
+ * its secrets, in order, because during a rotation the others may know only one of them. Not thread-safe.
  */
 public final class MemberCredentials implements CredentialsSupplier {
     private final SessionContext settings;

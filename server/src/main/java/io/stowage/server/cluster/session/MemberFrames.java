@@ -24,7 +24,6 @@ public final class MemberFrames {
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(256);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
 
-    /** Frames of one member. */
     MemberFrames(final UUID clusterId, final int sender) {
         this.clusterId = clusterId;
         this.sender = sender;

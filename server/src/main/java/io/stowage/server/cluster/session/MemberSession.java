@@ -22,19 +22,18 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session of a member with its own cluster, whoever leads it.
- * Single-threaded; nothing blocks.
+ * A member's client session with its own cluster, connected to the current leader. Non-blocking and not thread-safe.
  */
 public final class MemberSession implements EgressListener, AutoCloseable {
-    /** How far it has come. */
+    /** The connection state. */
     public enum State {
-        /** Aeron Cluster looks for the leader, which judges the credentials. */
+        /** Aeron Cluster is finding the leader and authenticating. */
         CONNECTING,
-        /** The service is asked to take it. */
+        /** The connect request to the service is pending. */
         GREETING,
-        /** Messages are taken. */
+        /** Messages can be sent. */
         OPEN,
-        /** It was refused, or is gone. */
+        /** The session was refused or has ended. */
         LOST
     }
 
@@ -51,11 +50,11 @@ public final class MemberSession implements EgressListener, AutoCloseable {
     private String closingText = "";
 
     /**
-     * Begins to look for the leader.
+     * Starts to connect to the leader.
      *
-     * @param own    address of this member: no name is taken as the place to answer a session at ({@link ResponseChannel}).
-     * @param aeron  client; stays open.
-     * @param lastId number of the last message before its first.
+     * @param own this member's IP address, because a {@link ResponseChannel} cannot have a host name.
+     * @param aeron the Aeron client, which this session does not close.
+     * @param lastId the correlation ID after which this session's IDs start.
      */
     public MemberSession(
             final ClusterMemberContext ctx,
@@ -80,7 +79,10 @@ public final class MemberSession implements EgressListener, AutoCloseable {
                 .errorHandler(toldByTheCall -> {}));
     }
 
-    /** Longest message that {@link #offer} takes, bytes: the session's channel has the terms of the member's media driver. */
+    /**
+     * Returns the maximum message length for {@link #offer} in bytes, which follows from the media driver's term
+     * length.
+     */
     public static int maxMessageLength(final ClusterMemberContext ctx) {
         return FrameDescriptor.computeMaxMessageLength(ctx.media().termBufferLength())
                 - AeronCluster.SESSION_HEADER_LENGTH;
@@ -90,7 +92,7 @@ public final class MemberSession implements EgressListener, AutoCloseable {
         return address instanceof Inet6Address ? '[' + address.getHostAddress() + ']' : address.getHostAddress();
     }
 
-    /** One step; gives the state that it has led to. */
+    /** Advances the connection, reads replies, and returns the resulting state. */
     public State poll() {
         try {
             final AeronCluster found = cluster;
@@ -115,35 +117,38 @@ public final class MemberSession implements EgressListener, AutoCloseable {
         return state;
     }
 
-    /** Whether it has found a leader other than the given member. */
+    /** Returns whether the session has found a leader other than the given member. */
     public boolean isLedByOtherThan(final int member) {
         return cluster != null && cluster.leaderMemberId() != member;
     }
 
-    /** Why it was lost; empty before. */
+    /** Returns why the session was lost, or an empty string if it was not. */
     public String lossText() {
         return lossText;
     }
 
-    /** Tells the hash of this member's state; false where it is not taken now. Once it is, {@link #isAnswered} tells more. */
+    /**
+     * Sends this member's state hash, or returns false if it cannot be sent now. Use {@link #isAnswered} to wait for
+     * the reply.
+     */
     public boolean tellHash(
             final int member, final long position, final long hash, final long rulesHash, final int agreedLevel) {
         return isOffered(frames.stateHash(++correlationId, member, position, hash, rulesHash, agreedLevel));
     }
 
-    /** Reports this member's certificates and secrets; otherwise as {@link #tellHash}. */
+    /** Sends the status of this member's certificates and secrets, or returns false if it cannot be sent now. */
     public boolean reportCredentials(final CredentialStatus status) {
         return isOffered(frames.credentialStatus(++correlationId, status));
     }
 
-    /** Has the level of the rules raised; otherwise as {@link #tellHash}. */
+    /** Sends the request to raise the feature level, or returns false if it cannot be sent now. */
     public boolean raiseLevel(final int level) {
         return isOffered(frames.raiseLevel(++correlationId, level));
     }
 
     /**
-     * Offers a message that nobody answers; false where it is not taken now. Where the channel is closed or used up, the next
-     * {@link #poll} finds another leader, or the session lost.
+     * Sends a message without tracking a reply, or returns false if it cannot be sent now. If the channel is closed or
+     * has reached its maximum position, the next {@link #poll} finds a new leader or reports the session lost.
      *
      * @param length at most {@link #maxMessageLength}.
      */
@@ -152,20 +157,20 @@ public final class MemberSession implements EgressListener, AutoCloseable {
         try {
             return found != null && state == State.OPEN && found.offer(message, 0, length) > 0;
         } catch (final AeronException failed) {
-            // Aeron Cluster closes a channel that is not connected, which fails where the driver does not answer.
+            // Aeron Cluster closes a disconnected channel here, which throws if the driver does not respond.
             lose(String.valueOf(failed.getMessage()));
             return false;
         }
     }
 
-    /** So that the cluster does not take it for dead. */
+    /** Sends a keepalive, so that the cluster does not time the session out. */
     public void keepAlive() {
         try {
             if (cluster != null && state == State.OPEN) {
                 cluster.sendKeepAlive();
             }
         } catch (final AeronException failed) {
-            // As for an offer; this also throws where the channel is used up.
+            // As in offer; it also throws if the channel has reached its maximum position.
             lose(String.valueOf(failed.getMessage()));
         }
     }
@@ -174,7 +179,7 @@ public final class MemberSession implements EgressListener, AutoCloseable {
         return offer(frames.buffer(), length);
     }
 
-    /** Whether the last message was answered. */
+    /** Returns whether the last request has received its reply. */
     public boolean isAnswered() {
         return answeredId == correlationId;
     }
@@ -201,7 +206,7 @@ public final class MemberSession implements EgressListener, AutoCloseable {
         }
     }
 
-    /** What Aeron Cluster says about the session. */
+    /** Records the error in an Aeron Cluster session event, for {@link #lossText}. */
     @Override
     public void onSessionEvent(
             final long aeronCorrelationId,

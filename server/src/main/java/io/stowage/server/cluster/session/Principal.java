@@ -11,20 +11,20 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a session is, as the leader found it: the log carries it to all members with the opening of the session.
+ * A session's identity as authenticated by the leader. The log carries it to all members when the session opens.
  *
- * @param clusterHigh high half of the leader's cluster UUID.
- * @param seed        of the cluster, should this be its first session.
- * @param rulesHash   of the leader.
- * @param role        that was proved.
- * @param sender      in whose name it speaks.
- * @param isStarted   whether the leader had a state by then.
+ * @param clusterHigh the high half of the leader's cluster UUID.
+ * @param seed the engine's random seed, used if this is the cluster's first session.
+ * @param rulesHash the leader's hash of the settings that must match on all members.
+ * @param role the authenticated role.
+ * @param sender the authenticated sender ID.
+ * @param isStarted whether the leader's engine had already started.
  */
 public record Principal(
         long clusterHigh, long clusterLow, long seed, long rulesHash, Role role, int sender, boolean isStarted) {
     private static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + SessionPrincipalEncoder.BLOCK_LENGTH;
 
-    /** Up to the last field that every version has: the leader may run an older program than this member. */
+    /** The length of the fields that all versions have, because the leader may run an older release. */
     private static final int LEAST_LENGTH =
             MessageHeaderDecoder.ENCODED_LENGTH + FirstBlock.length(SessionPrincipalDecoder.class);
 
@@ -42,7 +42,7 @@ public record Principal(
         return bytes;
     }
 
-    /** Null where the bytes are no principal. */
+    /** Decodes a principal, or returns null if the bytes are not one. */
     public static @Nullable Principal decode(final byte[] bytes) {
         if (bytes.length < LEAST_LENGTH) {
             return null;

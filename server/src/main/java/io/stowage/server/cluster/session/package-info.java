@@ -1,8 +1,8 @@
 /**
- * Who speaks to a cluster, and where a reply is sent.
+ * Client sessions of a cluster: authentication, authorisation and replies.
  *
- * <p>{@link io.stowage.server.cluster.session.ClusterReplies} sends what the leader answers to each {@code ClusterSession}. Members have
- * sessions with their own cluster too: {@code MemberSession}.
+ * <p>{@link io.stowage.server.cluster.session.ClusterReplies} sends the leader's replies to each
+ * {@code ClusterSession}. Members are also clients of their own cluster, through {@code MemberSession}.
  */
 @NullMarked
 package io.stowage.server.cluster.session;

@@ -35,18 +35,25 @@ import org.agrona.concurrent.SystemNanoClock;
 
 /** Translates a member's settings into those of Aeron's archive, service container and consensus module. */
 final class AeronContexts {
-    /** Members whose engines decide by other rules have another major version, and refuse each other. */
+    /**
+     * Aeron Cluster's application version. Members with incompatible engines have different major versions, and refuse
+     * each other.
+     */
     private static final int RULES_VERSION = SemanticVersion.compose(4, 0, 0);
 
     /**
-     * Aeron's levels of {@code fileSyncLevel}. What is written with each command is forced where the configuration says so; votes, terms
-     * and the list of recordings change so seldom that they always are: without them a member does not start after a loss of power.
+     * The value of Aeron's {@code fileSyncLevel} that flushes each write. The log is flushed only if so configured.
+     * Votes, terms and the catalog always are: they change rarely, and without them a member cannot start after a power
+     * loss.
      */
     private static final int FORCED = 1;
 
     private static final int LEFT_TO_THE_KERNEL = 0;
 
-    /** On which the archive answers this process; the consensus module and the service hear only what is theirs. */
+    /**
+     * The stream for the archive's responses to the consensus module. The service has a separate one, so that each
+     * receives only its own.
+     */
     private static final int CONSENSUS_ARCHIVE_STREAM = AeronArchive.Configuration.controlResponseStreamId() + 100;
 
     private static final int SERVICE_ARCHIVE_STREAM = CONSENSUS_ARCHIVE_STREAM + 1;
@@ -74,7 +81,10 @@ final class AeronContexts {
         return RecordedLog.localContext(ctx.media().aeronDirectoryName()).credentialsSupplier(archiveAccess.own());
     }
 
-    /** Members of version 0.1, and those whose secrets have none for members, cannot prove themselves to an archive, and have to read it to catch up. */
+    /**
+     * Returns whether to allow anonymous reads of the archive. Members of version 0.1, and those without a MEMBER
+     * secret, cannot authenticate but must read it to catch up.
+     */
     private boolean isArchiveOpenToReaders() {
         return lock.mark().level() < RulesLevel.V0_2 || !ctx.canProveItself();
     }

@@ -7,16 +7,18 @@ import io.stowage.server.snapshot.SnapshotStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The state of a server that stood alone, as a new cluster begins with it. */
+/** Loads a standalone server's state as the initial state of a new cluster. */
 public final class FirstState {
     private FirstState() {}
 
-    /** Reads it from snapshot and journal: its state, without the places of members that it may have known; to be closed. */
+    /**
+     * Restores an engine from a server's snapshot and journal, and clears its member list. The caller must close it.
+     */
     public static Engine load(final Path server, final Limits limits) {
         final Engine engine = new SnapshotStore(server).restore(limits).engine();
         boolean isWhole = false;
         try {
-            // A backup made over TLS is a snapshot alone.
+            // A backup made over TLS has a snapshot but no journal.
             if (engine.position() == 0 || Files.exists(server.resolve("journal"))) {
                 JournalReplay.run(server, engine);
             }

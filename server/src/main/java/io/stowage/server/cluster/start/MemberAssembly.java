@@ -67,16 +67,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts a member together on a {@link Host}, in the order in which things may fail cheaply: directory, media driver, archive, service,
- * consensus module. Its entries come from the cluster's log, and it answers only while it leads.
+ * Builds and starts a cluster member on a {@link Host}. Steps that can fail quickly come first: directory, media
+ * driver, archive, service, consensus module.
  *
- * <p>Mark files lie beside the media driver's files, whose owner is known to be gone when this process holds the directory's lock: a
- * member that was killed can start at once.
+ * <p>Aeron's mark files are kept in the media driver's directory, whose previous owner is known to be gone once this
+ * process has locked the data directory. A killed member can therefore restart immediately.
  */
 public final class MemberAssembly implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberAssembly.class);
 
-    /** As far behind as this a member under load may be. */
+    /** A member is ready while it lags less than this, which allows for normal lag under load. */
     private static final long CAUGHT_UP_BYTES = 16 << 20;
 
     private static final String CLUSTER = "cluster";
@@ -244,7 +244,10 @@ public final class MemberAssembly implements AutoCloseable {
         return host.keep(door);
     }
 
-    /** The cluster's own snapshot is where the new ones begin to count, and this member keeps its copy. */
+    /**
+     * Records the configured limits. Changed limits apply from the cluster snapshot that was loaded, of which this
+     * member keeps a local copy.
+     */
     private void keepLimits() {
         final Limits before = LimitsFile.read(ctx.directory());
         if (before != null && !before.equals(ctx.limits())) {
@@ -254,7 +257,7 @@ public final class MemberAssembly implements AutoCloseable {
         LimitsFile.keep(ctx.directory(), ctx.limits());
     }
 
-    /** What takes part in the cluster, anew each time that this member joins. */
+    /** Starts a new engine, journal, service and consensus module, each time that this member joins. */
     private ConsensusModule launch(final ResourceStack joined) {
         final Path first = ctx.firstState();
         final Engine engine = joined.keep(
@@ -317,12 +320,18 @@ public final class MemberAssembly implements AutoCloseable {
         return failure.cause();
     }
 
-    /** The service learns of its role later than the consensus module, which accepts no session during an election. */
+    /**
+     * Returns whether this member is the leader. It also checks the consensus module, which learns of an election
+     * before the service does, and accepts no sessions during one.
+     */
     public boolean isLeader() {
         return isRunning() && figures.role() == Cluster.Role.LEADER && core.hasLeader();
     }
 
-    /** The log names a leader where its term begins. A member that started from a later snapshot has to ask its consensus module. */
+    /**
+     * Returns the leader's member ID. The log names it at the start of each term, so a member that started from a later
+     * snapshot must query its consensus module.
+     */
     public int leaderMember() {
         final int logged = figures.leaderMember();
         final ClusterMembership asked = logged == MemberFigures.NO_LEADER && core.hasLeader()
@@ -375,7 +384,7 @@ public final class MemberAssembly implements AutoCloseable {
         }
     }
 
-    /** A member that leaves to come back ends its agents too, which is no end. */
+    /** Stops the member when an Aeron agent terminates, unless the member is leaving in order to rejoin. */
     private void onTerminated() {
         if (core.isIn() && failure.cause() == null && movedTo == null && !host.isClosing()) {
             errors.onError(termination());
@@ -385,7 +394,10 @@ public final class MemberAssembly implements AutoCloseable {
         }
     }
 
-    /** Only the leader can start the snapshot that lets a follower delete its log. */
+    /**
+     * Returns whether any member's disk is nearly full. The leader checks this, because only it can trigger the
+     * snapshot that lets a follower delete its log.
+     */
     private boolean isAnyDiskNearlyFull() {
         return statuses.current(System.nanoTime()).stream().anyMatch(MemberStatus::isDiskNearlyFull);
     }
@@ -406,7 +418,10 @@ public final class MemberAssembly implements AutoCloseable {
         return new VitalThreads(errors, () -> !core.isIn() || hasEnded || host.isClosing(), this::termination);
     }
 
-    /** Stays the same only while committed entries wait to be applied. */
+    /**
+     * Returns a progress indicator for stall detection, which stays constant only while committed entries are not being
+     * applied.
+     */
     private long progress() {
         final long applied = figures.logPosition();
         return core.hasLeader() && core.commitPosition() > applied ? applied : System.nanoTime();

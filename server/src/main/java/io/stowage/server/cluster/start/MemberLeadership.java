@@ -6,7 +6,7 @@ import io.stowage.server.cluster.members.PeerWatch;
 import io.stowage.server.cluster.service.MemberFigures;
 import io.stowage.server.door.DoorHost;
 
-/** What a member's door for TLS is told of who leads. */
+/** Provides a member's view of the leadership to its TLS listener. */
 record MemberLeadership(MemberAssembly member, PeerWatch peers) implements DoorHost.Leadership {
     @Override
     public boolean isLeading() {
@@ -41,7 +41,10 @@ record MemberLeadership(MemberAssembly member, PeerWatch peers) implements DoorH
         return peers.lacksMajority();
     }
 
-    /** Members do not tell each other of their doors: each is taken to lie as far from its member's first port as this one does. */
+    /**
+     * Returns another member's TLS endpoint, or an empty string for this or an unknown member. Members do not exchange
+     * their TLS ports, so all are assumed to have the same offset from the base port.
+     */
     @Override
     public String doorOf(final int other, final int ownPort) {
         final ClusterMemberContext ctx = member.context();

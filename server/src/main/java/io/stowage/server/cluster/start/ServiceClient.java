@@ -10,11 +10,12 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The service's client of Aeron: as Aeron's service container would make it, but for its lock.
+ * Creates the service's Aeron client, with a custom lock that avoids a temporary deadlock on close.
  *
- * <p>A client that has timed out closes itself, and waits up to 15 s for the service's thread to end, holding its lock. That thread needs the
- * lock to end ({@code ClusteredServiceAgent.abort} and {@code onClose}, Aeron 1.51). So nobody keeps the lock of a closed client: all that it
- * guards refuses to work by then. The client still unmaps nothing before the service has ended.
+ * <p>A client that has timed out closes itself, and holds its lock while it waits up to 15 s for the service thread to
+ * end. That thread needs the lock to end ({@code ClusteredServiceAgent.abort} and {@code onClose}, Aeron 1.51). The
+ * custom lock is therefore not held once the client is closed, when everything that it guards refuses to work anyway.
+ * The client still unmaps nothing before the service has ended.
  */
 final class ServiceClient {
     private ServiceClient() {}
@@ -39,7 +40,10 @@ final class ServiceClient {
 
         private transient volatile @Nullable Aeron client;
 
-        /** Also of a closed client it waits for a call that is under way. */
+        /**
+         * Acquires the lock. If the client is closed, it only waits for any call in progress and releases the lock
+         * again.
+         */
         @Override
         public void lock() {
             super.lock();

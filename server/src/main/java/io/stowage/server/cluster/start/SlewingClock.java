@@ -6,13 +6,13 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The cluster's time, in milliseconds since 1970: it follows the machine's clock, but never jumps with it. Aeron Cluster measures by its
- * clock when a leader was last heard of and when a session ends, so that a clock that an operator or NTP sets would cause elections and end
- * all sessions, or silence a leader. This one runs by the monotonic clock, up to a tenth faster or slower until it agrees with the
- * machine's again. Thread-safe.
+ * The cluster clock, in epoch milliseconds, which converges on the system clock without ever stepping. Aeron Cluster
+ * measures heartbeat and session timeouts with this clock, so a step by an operator or NTP would cause elections, end
+ * all sessions, or stop a leader's heartbeats. It follows the monotonic clock, up to 10 % faster or slower until it
+ * matches the system clock. Thread-safe.
  */
 final class SlewingClock implements ClusterClock {
-    /** What is corrected of a difference: at most this part of the time that has passed. */
+    /** The correction is at most the elapsed time divided by this. */
     private static final long SLEW_SHARE = 10;
 
     private final EpochClock epochClock;
@@ -20,7 +20,7 @@ final class SlewingClock implements ClusterClock {
     private long lastNs;
     private long timeNs;
 
-    /** Begins with the machine's time. */
+    /** Creates a clock that starts at the system time. */
     SlewingClock(final EpochClock epochClock, final NanoClock nanoClock) {
         this.epochClock = epochClock;
         this.nanoClock = nanoClock;

@@ -5,7 +5,7 @@ import io.stowage.server.ServerException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What Aeron says where a member cannot start, in words that say what to do. */
+/** Translates Aeron's startup errors into messages that say what to do. */
 final class StartFailure {
     private static final Pattern UNRESOLVED = Pattern.compile("unresolved - endpoint=\\[?([^,\\s]+?)\\]?:\\d+");
     private static final Pattern IN_USE = Pattern.compile("(?i)address already in use");

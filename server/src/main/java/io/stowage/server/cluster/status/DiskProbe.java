@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Does all the disk access behind a member's status, on a thread that may hang. Any thread reads the results. */
+/**
+ * Measures a member's free space and flush latency, on a separate thread because disk access may hang. Any thread may
+ * read the results.
+ */
 final class DiskProbe implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(DiskProbe.class);
     private static final long INTERVAL_MS = 1_000;
@@ -47,7 +50,7 @@ final class DiskProbe implements AutoCloseable {
         return latency;
     }
 
-    /** For how long the current probe has been waiting for the disk; 0: none is. */
+    /** Returns how long the current probe has been waiting for the disk, or 0 if none is running. */
     long blockedNs(final long nowNs) {
         return isProbing ? nowNs - probedNs : 0;
     }
@@ -92,7 +95,7 @@ final class DiskProbe implements AutoCloseable {
     private void flush() throws IOException {
         FileChannel open = file;
         if (open == null) {
-            // Beside the replicated log, which may have a disk of its own.
+            // Probe in the archive directory, because the replicated log may be on its own disk.
             open = FileChannel.open(
                     directory.resolve("archive").resolve("flush-probe"),
                     StandardOpenOption.CREATE,
@@ -104,7 +107,7 @@ final class DiskProbe implements AutoCloseable {
         open.force(false);
     }
 
-    /** Closing a file waits for its flush, so a probe that hangs closes the file itself. */
+    /** Stops the probe. A hanging probe is left to close the file itself, because closing waits for the flush. */
     @Override
     public void close() {
         task.close(CLOSE_TIMEOUT_MS);

@@ -20,12 +20,12 @@ public final class FlushLatency {
     private long levelNs;
     private boolean isSlow;
 
-    /** For flushes with this pause between them. */
+    /** Creates a detector for test flushes with the given pause between them. */
     FlushLatency(final long pauseNs) {
         this.pauseNs = pauseNs;
     }
 
-    /** The retry of a failed flush continues it. */
+    /** Starts to time a flush. The retry of a failed flush keeps the original start time. */
     synchronized void begin(final long nowNs) {
         if (!isPending) {
             isPending = true;

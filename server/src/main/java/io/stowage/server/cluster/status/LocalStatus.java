@@ -23,7 +23,10 @@ public final class LocalStatus {
 
     private LocalStatus() {}
 
-    /** Empty if the member does not answer, or is older than version 0.5. */
+    /**
+     * Returns the status of all members as the local one knows it. The list is empty if that member does not reply or
+     * is older than version 0.5.
+     */
     public static List<MemberStatus> read(final String aeronDirectory) {
         final List<MemberStatus> statuses = new ArrayList<>();
         final FragmentHandler handler =

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 public final class MemberStatuses {
     static final long VALID_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /** Ten minutes or more. */
+    /** The limit on position samples, enough for at least ten minutes. */
     private static final int MAX_SAMPLES = 1_200;
 
     private final Map<Integer, Report> reports = new ConcurrentSkipListMap<>();
@@ -23,10 +23,9 @@ public final class MemberStatuses {
 
     private record Report(MemberStatus status, long receivedNs) {}
 
-    /** No member has reported yet. */
     public MemberStatuses() {}
 
-    /** In the order of the ids. A member without a recent report is left out. */
+    /** Returns the status of each member with a recent report, sorted by member ID. */
     public List<MemberStatus> current(final long nowNs) {
         return reports.values().stream()
                 .filter(report -> nowNs - report.receivedNs() < VALID_NS)
@@ -34,12 +33,12 @@ public final class MemberStatuses {
                 .toList();
     }
 
-    /** Writes the rows of a reply. */
+    /** Writes the current statuses as the rows of a reply. */
     public void writeTo(final MemberStatusReplyEncoder reply) {
         StatusFrame.writeRows(reply, current(System.nanoTime()));
     }
 
-    /** The lag is fixed on arrival, so that the age of a report does not count as lag. */
+    /** Stores a member's report. Its lag is computed on arrival, so that the report's age does not count as lag. */
     void accept(final MemberStatus status, final long nowNs) {
         final Map.Entry<Long, Long> missed = reachedAtNs.higherEntry(status.logPosition());
         final MemberStatus withLag = new MemberStatus(

@@ -54,7 +54,7 @@ public final class StatusChannel implements AutoCloseable {
         return "aeron:udp?term-length=64k|endpoint=" + member.consensus();
     }
 
-    /** Returns false once the media driver has dropped this client. */
+    /** Passes received reports to the handler. Returns false once the media driver has dropped this client. */
     boolean poll(final FragmentHandler handler) {
         while (!aeron.isClosed() && aeron.conductorAgentInvoker().invoke() > 0) {
             // Each call reads one of the driver's broadcasts, which are for all of its clients.
@@ -70,7 +70,7 @@ public final class StatusChannel implements AutoCloseable {
         peers.forEach(peer -> peer.send(frame, nowNs));
     }
 
-    /** For {@link LocalStatus}, while a command is listening. */
+    /** Sends a frame to {@link LocalStatus} readers, if any is connected. */
     void sendLocally(final Supplier<DirectBuffer> frame) {
         if (local.isConnected()) {
             local.offer(frame.get());

@@ -27,7 +27,10 @@ public final class StatusExchange implements AutoCloseable {
     private static final long POLL_INTERVAL_MS = 100;
     private static final long REPORT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** Long enough for a handover, and for health to show the disk. */
+    /**
+     * How many liveness timeouts a flush may hang before the member stops. This leaves time to transfer leadership, and
+     * for {@code stowage health} to show the fault.
+     */
     private static final int LIVENESS_TIMEOUTS_TO_EXIT = 6;
 
     private static final long RETRY_MS = 1_000;

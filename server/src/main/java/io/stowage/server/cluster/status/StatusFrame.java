@@ -14,7 +14,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster's UUID and a {@code MemberStatusReply}. Between members, its only row is the sender's. */
+/**
+ * Encodes and decodes status frames, which consist of the cluster's UUID and a {@code MemberStatusReply}. Between
+ * members, the only row is the sender's.
+ */
 final class StatusFrame {
     private static final int MESSAGE_OFFSET = 2 * Long.BYTES;
     private static final int EMPTY_LENGTH = MESSAGE_OFFSET
@@ -35,7 +38,7 @@ final class StatusFrame {
         return frame;
     }
 
-    /** Null if it is malformed, or from another cluster. */
+    /** Returns the sender's status, or null if the frame is malformed or from another cluster. */
     static @Nullable MemberStatus decode(
             final UUID cluster, final DirectBuffer buffer, final int offset, final int length) {
         final List<MemberStatus> rows = rows(buffer, offset, length);
@@ -47,7 +50,7 @@ final class StatusFrame {
                 : null;
     }
 
-    /** The rows that are complete. */
+    /** Returns the complete rows of a frame, or an empty list if it is malformed. */
     static List<MemberStatus> rows(final DirectBuffer buffer, final int offset, final int length) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset + MESSAGE_OFFSET);
         if (length < EMPTY_LENGTH
