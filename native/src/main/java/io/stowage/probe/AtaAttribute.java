@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One SMART attribute of an ATA disk. Both pages hold 30 entries of 12 bytes, from byte 2 on:
+ * One SMART attribute of an ATA disk. The data page (left) and the threshold page (right) each hold 30 entries of 12
+ * bytes, starting at byte 2:
  *
  * <pre>
  *   0    1       3       4       5     11        0    1
@@ -14,10 +15,11 @@ import java.util.TreeMap;
  *  +----+-------+-------+-------+-----+         +----+-----------+
  * </pre>
  *
- * @param predictsFailure whether the disk is about to fail once the value has reached the threshold
- * @param value falls as the disk gets worse, on a scale of its maker's
- * @param threshold 0 if there is none
- * @param raw the low 16 bits of the raw count; makers put other figures above them
+ * @param predictsFailure whether this is a pre-failure attribute, for which reaching the threshold means imminent
+ *     failure
+ * @param value the normalised value, which falls on a vendor-specific scale as the disk degrades
+ * @param threshold the failure threshold; 0 if there is none
+ * @param raw the low 16 bits of the raw count; vendors store other data in the higher bits
  */
 record AtaAttribute(boolean predictsFailure, int value, int threshold, int raw) {
     static final int REALLOCATED_SECTORS = 5;
@@ -30,7 +32,7 @@ record AtaAttribute(boolean predictsFailure, int value, int threshold, int raw) 
     private static final int ENTRY_BYTES = 12;
     private static final int END_OFFSET = FIRST_OFFSET + 30 * ENTRY_BYTES;
 
-    /** The attributes of a disk, by id. */
+    /** Parses a disk's attributes, and returns them by ID. */
     static Map<Integer, AtaAttribute> of(final DrivePage data, final Optional<DrivePage> thresholds) {
         final Map<Integer, Integer> thresholdById = new TreeMap<>();
         thresholds.ifPresent(page -> {

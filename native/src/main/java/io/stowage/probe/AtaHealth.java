@@ -10,17 +10,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Reads the health of an ATA disk, unless it sleeps. Source: the ATA Command Set (ACS). No standard says what the
- * attributes mean, so only those count on which makers agree.
+ * Reads the SMART health of an ATA disk, unless it is spun down. Source: the ATA Command Set (ACS). SMART attributes
+ * are not standardised, so only those on which vendors agree are used.
  */
 final class AtaHealth {
-    /** Answers of CHECK POWER MODE from a disk whose platters stand still. */
+    /** The results of CHECK POWER MODE which mean that the disk is spun down. */
     private static final Set<Integer> SPUN_DOWN = Set.of(0x00, 0x01, 0x40);
 
     private static final int STATUS_GOOD = 0xc24f;
     private static final int STATUS_FAILING = 0x2cf4;
 
-    // IDENTIFY DEVICE, which counts in words.
+    // Byte offsets into the IDENTIFY DEVICE data, which the standard gives in 16-bit words.
     private static final int SERIAL_OFFSET = 2 * 10;
     private static final int SERIAL_BYTES = 20;
     private static final int MODEL_OFFSET = 2 * 27;
@@ -66,7 +66,7 @@ final class AtaHealth {
         if ((identity.u16(ENABLED_OFFSET) & SMART_BIT) == 0) {
             throw new IOException(name + " has SMART switched off; switch it on: smartctl --smart=on " + node);
         }
-        // The verdict, the attributes and their thresholds are three commands: each counts without the others.
+        // Status, attributes and thresholds are separate commands; if one fails, the others are still used.
         final int verdict = verdict();
         final Reading<Map<Integer, AtaAttribute>> read = ReadingSource.readingOf(this::attributes);
         if (verdict != STATUS_GOOD
@@ -75,7 +75,7 @@ final class AtaHealth {
             throw new IOException(reason);
         }
         final Map<Integer, AtaAttribute> attributes = read.orElse(Map.of());
-        // Some makers count from 200 or 253; that is no percentage.
+        // Some vendors count down from 200 or 253, which is not a percentage.
         final Reading<AtaAttribute> spare = known(
                 "spare",
                 Optional.ofNullable(attributes.get(AtaAttribute.REALLOCATED_SECTORS))
@@ -98,7 +98,7 @@ final class AtaHealth {
         return name + " sleeps, and is not woken for its SMART values";
     }
 
-    /** 0: the disk or its adapter gives none. */
+    /** Returns the signature from SMART RETURN STATUS, or 0 if the disk or its adapter provides none. */
     private int verdict() {
         return ReadingSource.readingOf(() -> registers(AtaCommand.SMART_STATUS))
                 .orElse(Optional.empty())
@@ -117,13 +117,13 @@ final class AtaHealth {
                 ReadingSource.readingOf(() -> page(AtaCommand.SMART_THRESHOLDS)).toOptional());
     }
 
-    // Where an adapter drops the verdict, the attributes give it: the disk derives it from them.
+    // If an adapter drops the SMART status, derive it from the attributes, as the disk itself does.
     private static boolean isFailing(final int verdict, final Map<Integer, AtaAttribute> attributes) {
         return verdict == STATUS_FAILING
                 || (verdict != STATUS_GOOD && attributes.values().stream().anyMatch(AtaAttribute::fails));
     }
 
-    // Each maker has another attribute for wear; this log is the standard's.
+    // Wear attributes are vendor-specific, so use the standard Device Statistics log.
     private Optional<Integer> percentageUsed(final DrivePage identity) throws IOException {
         if (identity.u16(ROTATION_OFFSET) != SOLID_STATE
                 || (identity.u16(LOGS_SUPPORTED_OFFSET) & LOGS_BIT) == 0

@@ -3,7 +3,7 @@ package io.stowage.probe;
 import java.util.Optional;
 
 /**
- * The registers with which an ATA disk answers, taken from SCSI sense data. Source: SCSI / ATA Translation (SAT).
+ * The output registers of an ATA command, taken from SCSI sense data. Source: SCSI / ATA Translation (SAT).
  *
  * @param signature LBA high and LBA mid, as one number
  */
@@ -19,7 +19,7 @@ record AtaRegisters(int count, int signature) {
 
     private static final int STATUS_ERROR = 1;
 
-    /** The registers; empty if the command failed, or the adapter does not hand them on. */
+    /** Parses the registers. Returns empty if the command failed or the adapter does not pass them through. */
     static Optional<AtaRegisters> of(final byte[] senseData) {
         final DrivePage sense = new DrivePage(senseData);
         final int format = senseData.length < FIXED_BYTES ? 0 : sense.u8(0) & 0x7f;

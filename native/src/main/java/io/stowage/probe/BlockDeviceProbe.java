@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Lists the block devices and finds the one under a file system: sysfs, and the ioctls that need the device opened
- * (for reading, nothing of it is read). Opening has a time limit, as a failing disk may never answer. Keep one probe for
- * all rounds: it remembers which devices still owe an answer. Thread-safe.
+ * Lists the block devices, and finds the one that backs a file system. It uses sysfs, and ioctls on the device opened
+ * read-only; no data is read. Opening has a timeout, because a failing disk may hang. Reuse one instance, because it
+ * tracks which devices still have a call outstanding. Thread-safe.
  */
 public final class BlockDeviceProbe {
     private static final String ANONYMOUS_MAJOR = "0:";
@@ -23,9 +23,9 @@ public final class BlockDeviceProbe {
     private final BoundedCalls calls = new BoundedCalls();
 
     /**
-     * A probe of one machine.
+     * Creates a probe.
      *
-     * @param answerLimitNs how long to wait for each device
+     * @param answerLimitNs the timeout for each device
      */
     public BlockDeviceProbe(final KernelRoots roots, final long answerLimitNs) {
         this.roots = roots;
@@ -33,20 +33,18 @@ public final class BlockDeviceProbe {
     }
 
     /**
-     * The block devices of this machine; virtual ones with nothing in them (a loop device without a file) are left out,
-     * and so are the single paths to an NVMe drive.
+     * Lists this machine's block devices, except empty virtual ones (such as an unattached loop device) and the
+     * individual paths of a multipath NVMe drive.
      *
-     * @return by name, or why they cannot be listed
+     * @return the devices sorted by name, or the reason why they cannot be listed
      */
     public Reading<List<BlockDeviceReport>> list() {
         return list(new Deadline(Long.MAX_VALUE));
     }
 
     /**
-     * As {@link #list()}, within a time for all of them.
-     *
-     * @param deadline after which no device is opened any more
-     * @return the devices; those not opened say so
+     * Like {@link #list()}, but with an overall deadline. Devices that are reached after it are not opened, and their
+     * geometry is unavailable.
      */
     Reading<List<BlockDeviceReport>> list(final Deadline deadline) {
         return ReadingSource.readingOf(() -> {
@@ -72,9 +70,9 @@ public final class BlockDeviceProbe {
     }
 
     /**
-     * The disk under a file system: the whole device, also if a partition of it is mounted.
+     * Finds the block device that backs a file system. For a partition, returns the whole device.
      *
-     * @return the disk, or why there is no single one
+     * @return the device, or the reason why there is no single one
      */
     public Reading<BlockDeviceReport> under(final FileSystemReport fileSystem) {
         final String number = fileSystem.deviceNumber();

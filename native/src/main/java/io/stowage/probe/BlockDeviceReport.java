@@ -4,23 +4,20 @@ import io.stowage.probe.linux.BlockDeviceIoctl;
 import java.nio.file.Path;
 
 /**
- * One whole block device, not a partition.
+ * The properties of a whole block device, not a partition.
  *
- * @param name               the kernel's, as in {@code nvme0n1}
- * @param node               the device's node, as in {@code /dev/nvme0n1}
- * @param deviceNumber       {@code major:minor}
- * @param virtual            whether no hardware of its own is behind it: loop, ram, device mapper, md
- * @param readOnly           whether it forbids writing
- * @param removable          whether its medium can be taken out
- * @param rotational         whether it has spinning parts, as far as it tells the kernel
- * @param model              what the maker calls it
- * @param serial             the maker's number of it
- * @param numaNode           the memory node it is attached to
- * @param logicalBlockBytes  the smallest unit that can be addressed
- * @param physicalBlockBytes the smallest unit it writes without reading first
- * @param scheduler          the I/O scheduler in force, as in {@code mq-deadline}
- * @param writeCache         {@code write back} if data may be lost with power until flushed, else {@code write through}
- * @param geometry           what the device itself answers to ioctls; needs permission to open its node
+ * @param name the kernel name, such as {@code nvme0n1}
+ * @param node the device node, such as {@code /dev/nvme0n1}
+ * @param deviceNumber {@code major:minor}
+ * @param virtual whether it has no hardware of its own: loop, ram, device mapper, md
+ * @param removable whether its medium is removable
+ * @param rotational whether it reports itself as a spinning disk
+ * @param numaNode the NUMA node to which it is attached
+ * @param logicalBlockBytes the smallest addressable unit
+ * @param physicalBlockBytes the smallest unit that is written without read-modify-write
+ * @param scheduler the active I/O scheduler, such as {@code mq-deadline}
+ * @param writeCache {@code write back} if a power failure can lose unflushed data, else {@code write through}
+ * @param geometry the values from ioctls, which need permission to open the device node
  */
 public record BlockDeviceReport(
         String name,
@@ -40,9 +37,9 @@ public record BlockDeviceReport(
         Reading<String> writeCache,
         Reading<Geometry> geometry) {
     /**
-     * A device's own answers, independent of sysfs.
+     * A device's properties as read by ioctls, independently of sysfs.
      *
-     * @param sizeBytes BLKGETSIZE64
+     * @param sizeBytes the result of BLKGETSIZE64
      */
     public record Geometry(long sizeBytes, int logicalBlockBytes, int physicalBlockBytes, boolean rotational) {
         static Geometry of(final BlockDeviceIoctl answer) {

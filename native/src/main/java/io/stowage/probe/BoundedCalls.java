@@ -12,12 +12,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Asks what may never answer. A call on a dead file server or a failing disk sleeps in the kernel where nothing can
- * interrupt it, so each question has a daemon thread to itself and the asker waits only so long. A question without
- * an answer keeps its one thread and is not asked again until it has come back, so threads never pile up. Thread-safe.
+ * Runs calls that may hang, with a timeout. A call to a dead file server or a failing disk can sleep uninterruptibly in
+ * the kernel, so each call runs on its own daemon thread. A hung call is not repeated until it returns, so threads do
+ * not accumulate. Thread-safe.
  */
 final class BoundedCalls {
-    /** A thread that has answered waits a little for the next question: starting one costs more than most answers. */
+    /** A pool that keeps idle threads briefly, because starting a thread costs more than most calls. */
     private static final Executor THREADS = new ThreadPoolExecutor(
             0,
             Integer.MAX_VALUE,
@@ -37,22 +37,28 @@ final class BoundedCalls {
         this.threads = threads;
     }
 
-    /** For questions whose answer depends on who asks: only a new thread is in the network namespace of its caller. */
+    /**
+     * Creates an instance that starts a thread for each call, because only a new thread inherits the caller's network
+     * namespace.
+     */
     static BoundedCalls onNewThreads() {
         return new BoundedCalls(Thread.ofPlatform().daemon().name("probe")::start);
     }
 
     /**
-     * Asks in a thread of its own.
+     * Runs a call on another thread, and waits at most {@code limitNs} for it.
      *
-     * @param subject what is asked, as in "statvfs /mnt/data"; also the key under which it is asked once at a time
-     * @return the answer, the question's failure, or that none came in time
+     * @param subject describes the call, as in "statvfs /mnt/data"; only one call for each subject runs at a time
+     * @return the result, or an unavailable reading if the call failed or timed out
      */
     <T> Reading<T> call(final String subject, final long limitNs, final ReadingSource<T> source) {
         return begin(subject, limitNs, source).get();
     }
 
-    /** As {@link #call}, for several questions at once: asks now, and the supplier waits for what is left of the time. */
+    /**
+     * Starts a {@link #call} without waiting, so that several can run concurrently. The returned supplier waits for the
+     * rest of the timeout.
+     */
     <T> Supplier<Reading<T>> begin(final String subject, final long limitNs, final ReadingSource<T> source) {
         if (limitNs <= 0) {
             return () ->
@@ -69,7 +75,7 @@ final class BoundedCalls {
         try {
             threads.execute(() -> ask(subject, source, answer));
         } catch (final OutOfMemoryError e) {
-            // What Thread.start throws when the system grants no further thread.
+            // Thread.start throws this when the system's thread limit is reached.
             unanswered.remove(subject);
             return () ->
                     Reading.unavailable(subject + ": no thread to ask in; raise the limit of processes (ulimit -u)");
@@ -100,7 +106,7 @@ final class BoundedCalls {
         return Reading.unavailable(subject + ": cancelled, the asking thread was interrupted");
     }
 
-    // Nobody else would see what a probe's thread throws: it becomes the reading's reason.
+    // Passes any exception to the caller, where it becomes the reading's reason; it would otherwise be lost.
     private <T> void ask(
             final String subject, final ReadingSource<T> source, final CompletableFuture<Reading<T>> answer) {
         try {

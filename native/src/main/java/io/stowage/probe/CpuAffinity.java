@@ -6,31 +6,30 @@ import io.stowage.probe.linux.SystemCallException;
 import java.io.IOException;
 
 /**
- * On which CPUs the calling thread may run. Acts on the calling platform thread only; a virtual thread is refused, as
- * it has no CPU of its own. Threads started later inherit the starter's CPUs.
+ * Reads and sets the CPU affinity of the calling platform thread. Virtual threads are refused, because they have no
+ * affinity of their own. A new thread inherits the affinity of the thread that starts it.
  */
 public final class CpuAffinity {
     private CpuAffinity() {}
 
-    /** The CPUs the calling thread may run on: the set, or why it cannot be known. */
+    /** Returns the CPUs on which the calling thread may run. */
     public static Reading<CpuSet> allowed() {
         return ofThisThread().flatMap(thread -> ReadingSource.readingOf(() -> CpuSet.ofBits(SchedAffinity.current())));
     }
 
     /**
-     * The CPU the calling thread is on; it may move at any time unless pinned.
-     *
-     * @return its number, or why it cannot be known
+     * Returns the number of the CPU on which the calling thread is running. It may change at any time unless the thread
+     * is pinned.
      */
     public static Reading<Integer> currentCpu() {
         return ofThisThread().flatMap(thread -> ReadingSource.readingOf(SchedAffinity::currentCpu));
     }
 
     /**
-     * Lets the calling thread run only on the given CPUs.
+     * Restricts the calling thread to the given CPUs.
      *
-     * @param cpus at least one; those offline or outside the thread's cpuset are left out by the kernel
-     * @return the CPUs the thread may run on from now, or why the kernel left it as it was
+     * @param cpus at least one CPU; the kernel ignores those that are offline or outside the thread's cpuset
+     * @return the thread's new affinity, or the reason why it is unchanged
      */
     public static Reading<CpuSet> pinTo(final CpuSet cpus) {
         if (cpus.count() == 0) {
@@ -41,7 +40,7 @@ public final class CpuAffinity {
                     try {
                         SchedAffinity.restrictTo(cpus.bits());
                     } catch (final SystemCallException e) {
-                        // The kernel's bare "invalid argument" means that none of the CPUs is left.
+                        // EINVAL here means that none of the CPUs is online and allowed.
                         throw e.is(Errno.EINVAL)
                                 ? new IOException(
                                         "none of the CPUs " + cpus + " is online and allowed; this thread may use "

@@ -6,16 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks sysfs and the scheduler for the machine's processors. Stateless, thread-safe. */
+/** Reads information about the machine's processors from sysfs and the scheduler. Stateless and thread-safe. */
 public final class CpuProbe {
     private final KernelRoots roots;
 
-    /** A probe of one machine. */
+    /** Creates a probe that reads the kernel's files under {@code roots}. */
     public CpuProbe(final KernelRoots roots) {
         this.roots = roots;
     }
 
-    /** All that is known of the processors: the report; {@link CpuReport#allowed} is the calling thread's. */
+    /** Returns a report on the processors. {@link CpuReport#allowed} is the affinity of the calling thread. */
     public CpuReport probe() {
         return new CpuReport(
                 Runtime.getRuntime().availableProcessors(),
@@ -26,17 +26,17 @@ public final class CpuProbe {
                 numaNodes());
     }
 
-    /** The CPUs that run: the set, or why it cannot be known. */
+    /** Returns the online CPUs. */
     public Reading<CpuSet> online() {
         return cpuList(roots.sys().resolve("devices/system/cpu/online"));
     }
 
-    /** The CPUs that the scheduler leaves alone, fit for a pinned thread: the set, empty if none is isolated, or why it cannot be known. */
+    /** Returns the CPUs that are isolated from the scheduler, and so suit a pinned thread. The set may be empty. */
     public Reading<CpuSet> isolated() {
         return cpuList(roots.sys().resolve("devices/system/cpu/isolated"));
     }
 
-    /** The memory nodes: by number, or why they cannot be known. */
+    /** Returns the online NUMA nodes, in ascending order. */
     public Reading<List<NumaNode>> numaNodes() {
         final Path folder = roots.sys().resolve("devices/system/node");
         // The same list format as for CPUs.
@@ -53,7 +53,7 @@ public final class CpuProbe {
         });
     }
 
-    /** The memory node next to a CPU: the node's number, or why it cannot be known. */
+    /** Returns the number of the NUMA node to which a CPU belongs. */
     public Reading<Integer> numaNodeOf(final int cpu) {
         return numaNodes().flatMap(nodes -> {
             final Optional<NumaNode> node = nodes.stream()
@@ -64,7 +64,8 @@ public final class CpuProbe {
         });
     }
 
-    // x86-64 has "model name"; AArch64 as a rule only numbers, then the machine's name from the device tree.
+    // x86-64 has "model name". AArch64 usually has only numeric IDs, so fall back to the machine's name in the device
+    // tree.
     private Reading<String> model() {
         final Path cpuInfo = roots.proc().resolve("cpuinfo");
         return ReadingSource.readingOf(() -> KernelText.contentOf(cpuInfo))

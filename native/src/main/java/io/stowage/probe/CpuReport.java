@@ -5,12 +5,12 @@ import java.util.List;
 /**
  * The machine's processors.
  *
- * @param availableCount CPUs the JVM may use at once, containers' limits included
+ * @param availableCount the number of CPUs available to the JVM, after container limits
  * @param model the processor's name
- * @param online CPUs that run
- * @param isolated CPUs that the scheduler leaves alone ({@code isolcpus}); empty set if there are none
- * @param allowed CPUs that the probing thread may run on
- * @param numaNodes memory nodes and their CPUs, by number
+ * @param online the online CPUs
+ * @param isolated the CPUs isolated from the scheduler ({@code isolcpus}); may be empty
+ * @param allowed the CPUs on which the probing thread may run
+ * @param numaNodes the NUMA nodes, in ascending order
  */
 public record CpuReport(
         int availableCount,
@@ -20,10 +20,10 @@ public record CpuReport(
         Reading<CpuSet> allowed,
         Reading<List<NumaNode>> numaNodes) {
     /**
-     * A memory node.
+     * A NUMA node.
      *
-     * @param number the kernel's number of it
-     * @param cpus the CPUs next to it; may be none
+     * @param number the kernel's node number
+     * @param cpus the node's CPUs; may be empty
      */
     public record NumaNode(int number, CpuSet cpus) {}
 }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A set of CPU numbers, written as the kernel does: {@code 0-3,8}. Immutable. */
+/** An immutable set of CPU numbers, whose text form is the kernel's list format: {@code 0-3,8}. */
 public final class CpuSet {
-    /** The largest CPU number that is understood; the kernel's own limit on x86-64 and AArch64. */
+    /** The largest supported CPU number, which covers the kernel's limit on x86-64 and AArch64. */
     public static final int MAX_CPU = 8191;
 
     private final BitSet cpus;
@@ -17,7 +17,7 @@ public final class CpuSet {
     }
 
     /**
-     * A set of the given CPUs.
+     * Returns a set of the given CPUs.
      *
      * @param cpus numbers from 0 to {@link #MAX_CPU}
      * @throws IllegalArgumentException if a number is out of range
@@ -30,20 +30,16 @@ public final class CpuSet {
         return new CpuSet(bits);
     }
 
-    /**
-     * A set of the bits set.
-     *
-     * @param bits one bit a CPU; copied
-     */
+    /** Returns the set of the CPUs whose bits are set. The argument is copied. */
     static CpuSet ofBits(final BitSet bits) {
         return new CpuSet((BitSet) bits.clone());
     }
 
     /**
-     * Reads the kernel's list format.
+     * Parses the kernel's list format.
      *
      * @param list numbers and ranges separated by commas, as in {@code 0-3,8}; blank for none
-     * @throws IllegalArgumentException if it is written otherwise or a number is out of range
+     * @throws IllegalArgumentException if the list is malformed or a number is out of range
      */
     public static CpuSet parse(final String list) {
         final BitSet bits = new BitSet();
@@ -82,27 +78,22 @@ public final class CpuSet {
                 "'" + list + "' is no list of CPUs; write numbers from 0 to " + MAX_CPU + " and ranges, as in 0-3,8");
     }
 
-    /**
-     * Whether a CPU is in the set.
-     *
-     * @param cpu its number, from 0
-     * @return true if it is
-     */
+    /** Returns whether the CPU with this number is in the set. */
     public boolean contains(final int cpu) {
         return cpu >= 0 && cpus.get(cpu);
     }
 
-    /** How many CPUs are in the set. */
+    /** Returns the number of CPUs in the set. */
     public int count() {
         return cpus.cardinality();
     }
 
-    /** The CPUs' numbers. */
+    /** Returns the CPU numbers in ascending order. */
     public IntStream stream() {
         return cpus.stream();
     }
 
-    /** One bit a CPU. */
+    /** Returns a copy of the set with one bit for each CPU. */
     BitSet bits() {
         return (BitSet) cpus.clone();
     }
@@ -117,7 +108,7 @@ public final class CpuSet {
         return cpus.hashCode();
     }
 
-    /** The kernel's list format, as in {@code 0-3,8}; empty for an empty set. */
+    /** Returns the set in the kernel's list format, such as {@code 0-3,8}; an empty string for an empty set. */
     @Override
     public String toString() {
         return ranges().stream()

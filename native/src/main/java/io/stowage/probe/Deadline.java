@@ -1,31 +1,27 @@
 package io.stowage.probe;
 
-/** An end in time for several questions together. Immutable. */
+/** A deadline that several calls share. Immutable. */
 final class Deadline {
     private final long startNs = System.nanoTime();
     private final long totalNs;
 
-    /** Ends some time from now. */
+    /** Creates a deadline {@code totalNs} from now. */
     Deadline(final long totalNs) {
         this.totalNs = totalNs;
     }
 
     /**
-     * How long the next question may take.
-     *
-     * @param wantedNs its own limit
-     * @return that or what is left, whichever is less; 0 or less if nothing is left
+     * Returns the timeout for the next call: the smaller of {@code wantedNs} and the remaining time. It is 0 or
+     * negative once the deadline has passed.
      */
     long limitNs(final long wantedNs) {
         return Math.min(wantedNs, totalNs - elapsedNs());
     }
 
-    /** Whether it is over: true from the end on. */
     boolean isOver() {
         return elapsedNs() >= totalNs;
     }
 
-    /** The time since the start, nanoseconds. */
     long elapsedNs() {
         return System.nanoTime() - startNs;
     }

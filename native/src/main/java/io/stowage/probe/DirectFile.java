@@ -15,15 +15,14 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A file of the probe's own, open with {@code O_DIRECT} where the file system allows it. It has no name, so nobody
- * else can open it and not even a killed JVM leaves it behind; its space is free again once it is closed. One thread
- * only.
+ * A temporary file for disk probes, opened with {@code O_DIRECT} if the file system allows it. It is unlinked, so no
+ * other process opens it, and its space is freed on close even if the JVM is killed. Confined to one thread.
  */
 final class DirectFile implements AutoCloseable {
-    /** The alignment that every file system accepts, used where the kernel does not say one. */
+    /** An alignment that every file system accepts, used if the kernel reports none. */
     static final int FALLBACK_ALIGNMENT_BYTES = 4096;
 
-    /** The file may take this part of what is free: a probe must not be what fills a disk. */
+    /** The file may use at most the free space divided by this number, so that a probe does not fill a disk. */
     static final int FREE_SPACE_PART = 4;
 
     private static final String NAME_PREFIX = ".stowage-probe-";
@@ -40,11 +39,9 @@ final class DirectFile implements AutoCloseable {
     }
 
     /**
-     * Creates the file.
+     * Creates and opens an empty file in a writable directory.
      *
-     * @param directory where; must be writable
-     * @return the open, empty file
-     * @throws IOException if the directory refuses or this system is not supported
+     * @throws IOException if the file cannot be created or the platform is not supported
      */
     static DirectFile create(final Path directory) throws IOException {
         try {
@@ -73,7 +70,7 @@ final class DirectFile implements AutoCloseable {
         try {
             return OpenFile.createNameless(directory, flags);
         } catch (final SystemCallException refused) {
-            // Some file systems have no O_TMPFILE. Any other reason will come again.
+            // Some file systems lack O_TMPFILE. Any other error will recur in the fallback.
             return createAndUnlink(directory, flags);
         }
     }
@@ -84,7 +81,7 @@ final class DirectFile implements AutoCloseable {
         try {
             file = OpenFile.create(path, flags);
         } catch (final IOException e) {
-            // A kernel that refuses O_DIRECT has created the file before.
+            // The kernel creates the file before it rejects O_DIRECT.
             try {
                 Files.deleteIfExists(path);
             } catch (final IOException notThere) {
@@ -113,12 +110,12 @@ final class DirectFile implements AutoCloseable {
                 : new ReadMode.Direct(alignment.memoryBytes(), alignment.offsetBytes(), false);
     }
 
-    /** How reads and writes go: direct with its alignment, or buffered with the reason. */
+    /** Returns whether I/O is direct, with its alignment, or buffered, with the reason. */
     ReadMode mode() {
         return mode;
     }
 
-    /** The unit of reading and writing: that, or the smallest power of two that the file system accepts, if more. */
+    /** Returns the I/O size to use: {@code wantedBytes}, raised to the direct I/O alignment if necessary. */
     int blockBytes(final int wantedBytes) {
         return switch (mode) {
             case ReadMode.Direct direct -> Math.max(wantedBytes, direct.offsetAlignmentBytes());
@@ -127,15 +124,15 @@ final class DirectFile implements AutoCloseable {
     }
 
     /**
-     * A buffer that may be read into and written from; lives as long as this file is open.
+     * Allocates an aligned I/O buffer that is valid until this file is closed.
      *
-     * @param lengthBytes its length, a multiple of {@link #blockBytes}
+     * @param lengthBytes a multiple of {@link #blockBytes}
      */
     MemorySegment buffer(final int lengthBytes) {
         return arena.allocate(lengthBytes, alignmentBytes());
     }
 
-    /** How a buffer must be aligned in memory. */
+    /** Returns the memory alignment that I/O buffers need. */
     int alignmentBytes() {
         return switch (mode) {
             case ReadMode.Direct direct -> direct.memoryAlignmentBytes();
@@ -143,7 +140,7 @@ final class DirectFile implements AutoCloseable {
         };
     }
 
-    /** The file itself, for reads and writes with buffers of the caller's. */
+    /** Returns the underlying open file, for I/O with the caller's own buffers. */
     OpenFile open() {
         return file;
     }
@@ -151,9 +148,9 @@ final class DirectFile implements AutoCloseable {
     /**
      * Fills a buffer from the file.
      *
-     * @param buffer of {@link #buffer}
+     * @param buffer allocated by {@link #buffer}
      * @param offsetBytes a multiple of {@link #blockBytes}
-     * @throws IOException if the kernel or the device refuses, or the file ends before
+     * @throws IOException on an I/O error or a short read
      */
     void read(final MemorySegment buffer, final long offsetBytes) throws IOException {
         final long count = io.read(buffer, offsetBytes);
@@ -166,9 +163,9 @@ final class DirectFile implements AutoCloseable {
     /**
      * Writes a buffer to the file.
      *
-     * @param buffer of {@link #buffer}
+     * @param buffer allocated by {@link #buffer}
      * @param offsetBytes a multiple of {@link #blockBytes}
-     * @throws IOException if the kernel or the device refuses, or takes only a part
+     * @throws IOException on an I/O error or a short write
      */
     void write(final MemorySegment buffer, final long offsetBytes) throws IOException {
         final long count = io.write(buffer, offsetBytes);
@@ -178,16 +175,12 @@ final class DirectFile implements AutoCloseable {
         }
     }
 
-    /**
-     * Waits until what was written is on the device.
-     *
-     * @throws IOException if the kernel or the device refuses
-     */
+    /** Flushes written data to the device. */
     void sync() throws IOException {
         io.syncData();
     }
 
-    /** Closes the file, which frees its space, and its buffers. */
+    /** Closes the file, and frees its disk space and buffers. */
     @Override
     public void close() throws IOException {
         try (arena) {

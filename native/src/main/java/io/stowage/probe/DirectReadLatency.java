@@ -7,27 +7,17 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long a disk takes for a small random read, one at a time. Writes a file of its own, reads blocks of it at random
- * past the page cache and drops it; touches nothing else. Bounded by count and by time, and can be cancelled between
- * any two reads. Where {@code O_DIRECT} is refused it reads through the page cache and says so in {@link
- * LatencyReport#mode}.
+ * Measures a disk's latency for small random reads at queue depth 1. It writes a temporary file, reads random blocks of
+ * it bypassing the page cache, and deletes it. A run is limited in reads and time, and can be cancelled between reads.
+ * If {@code O_DIRECT} is unavailable, it reads through the page cache and reports that in {@link LatencyReport#mode}.
  *
- * <p>Thread-safe; asked a second time while it measures, it refuses.
+ * <p>Thread-safe. A second run is refused while one is in progress.
  */
 public final class DirectReadLatency {
     private final Bounds bounds;
     private final BoundedCalls calls = new BoundedCalls();
 
-    /**
-     * What a context has concluded.
-     *
-     * @param directory       where to put the file
-     * @param blockBytes      length of a read, before the file system's demands
-     * @param readLimit       count of reads
-     * @param durationLimitNs for writing and reading
-     * @param answerLimitNs   for an answer that is late
-     * @param seed            of offsets and contents
-     */
+    /** The validated parameters from a {@link Context}. */
     record Bounds(
             Path directory,
             long fileBytes,
@@ -41,17 +31,20 @@ public final class DirectReadLatency {
         this.bounds = bounds;
     }
 
-    /** Measures without a way to cancel other than interrupting the calling thread: what was measured, or why nothing was. */
+    /**
+     * Runs the measurement, which only an interrupt of the calling thread cancels. Returns the report, or the reason
+     * why nothing was measured.
+     */
     public Reading<LatencyReport> run() {
         return run(() -> false);
     }
 
     /**
-     * Measures. Returns within {@link Context#durationLimitNs()} and {@link Context#answerLimitNs()} together, even if the
-     * disk hangs; the measuring thread then ends as soon as the disk answers.
+     * Runs the measurement. Returns within {@link Context#durationLimitNs()} plus {@link Context#answerLimitNs()}, even
+     * if the disk hangs; the measuring thread then ends once the disk responds.
      *
-     * @param cancelled asked between any two reads, from another thread; true ends the probe with what it has
-     * @return what was measured, or why nothing was
+     * @param cancelled polled between reads on another thread; true ends the run with the samples so far
+     * @return the report, or the reason why nothing was measured
      */
     public Reading<LatencyReport> run(final BooleanSupplier cancelled) {
         final AtomicBoolean abandoned = new AtomicBoolean();
@@ -67,7 +60,7 @@ public final class DirectReadLatency {
         }
     }
 
-    /** What to measure and within which bounds. Fluent; not thread-safe. */
+    /** A builder for the probe's parameters and limits. Not thread-safe. */
     public static final class Context {
         /** Default length of the file: 8 MiB. */
         public static final long FILE_BYTES_DEFAULT = 8L << 20;
@@ -85,7 +78,7 @@ public final class DirectReadLatency {
         public static final long DURATION_LIMIT_NS_DEFAULT = TimeUnit.SECONDS.toNanos(2);
         /** Longest time allowed: 10 min. */
         public static final long DURATION_LIMIT_NS_MAX = TimeUnit.MINUTES.toNanos(10);
-        /** Default time to wait for one last answer of the disk: 2 s. */
+        /** Default grace period for I/O in progress: 2 s. */
         public static final long ANSWER_LIMIT_NS_DEFAULT = TimeUnit.SECONDS.toNanos(2);
 
         private @Nullable Path directory;
@@ -97,17 +90,17 @@ public final class DirectReadLatency {
         private long seed = 1;
         private boolean concluded;
 
-        /** With all defaults; the directory has none. */
+        /** Creates a context with default values. The directory must still be set. */
         public Context() {}
 
-        /** Where to put the file: on the disk to measure. */
+        /** Sets the directory for the temporary file, which must be on the disk to measure. */
         public Context directory(final Path path) {
             directory = path;
             return this;
         }
 
         /**
-         * Length of the file. A disk with a cache of its own answers from it, the smaller the file the more.
+         * Sets the length of the temporary file. The smaller it is, the more reads the disk serves from its own cache.
          *
          * @param bytes a multiple of {@link #blockBytes(int)}, at most {@link #FILE_BYTES_MAX}
          */
@@ -116,13 +109,13 @@ public final class DirectReadLatency {
             return this;
         }
 
-        /** Length of the file, bytes. */
+        /** Returns the length of the temporary file. */
         public long fileBytes() {
             return fileBytes;
         }
 
         /**
-         * Length of each read; raised to what the file system demands.
+         * Sets the length of each read. It is raised to the file system's direct I/O alignment if necessary.
          *
          * @param bytes a power of two from 512 to {@link #BLOCK_BYTES_MAX}
          */
@@ -131,13 +124,13 @@ public final class DirectReadLatency {
             return this;
         }
 
-        /** Length of each read, bytes. */
+        /** Returns the requested length of each read. */
         public int blockBytes() {
             return blockBytes;
         }
 
         /**
-         * How many reads to make.
+         * Sets the maximum number of reads.
          *
          * @param count from 1 to {@link #READ_LIMIT_MAX}
          */
@@ -146,57 +139,57 @@ public final class DirectReadLatency {
             return this;
         }
 
-        /** How many reads to make. */
+        /** Returns the maximum number of reads. */
         public long readLimit() {
             return readLimit;
         }
 
         /**
-         * How long writing the file and reading it may take together.
+         * Sets the total time limit for writing and reading the file.
          *
-         * @param ns nanoseconds from 1 to {@link #DURATION_LIMIT_NS_MAX}
+         * @param ns from 1 to {@link #DURATION_LIMIT_NS_MAX}
          */
         public Context durationLimitNs(final long ns) {
             durationLimitNs = ns;
             return this;
         }
 
-        /** How long writing the file and reading it may take together, nanoseconds. */
+        /** Returns the total time limit for writing and reading the file. */
         public long durationLimitNs() {
             return durationLimitNs;
         }
 
         /**
-         * How long to wait after that for a read or write that is under way.
+         * Sets how long to wait, after the duration limit, for a read or write in progress.
          *
-         * @param ns nanoseconds from 1 to {@link #DURATION_LIMIT_NS_MAX}
+         * @param ns from 1 to {@link #DURATION_LIMIT_NS_MAX}
          */
         public Context answerLimitNs(final long ns) {
             answerLimitNs = ns;
             return this;
         }
 
-        /** How long to wait for a read or write that is under way, nanoseconds. */
+        /** Returns how long to wait, after the duration limit, for a read or write in progress. */
         public long answerLimitNs() {
             return answerLimitNs;
         }
 
-        /** Of the random offsets and the file's contents. */
+        /** Sets the random seed for the read offsets and the file's contents. */
         public Context seed(final long value) {
             seed = value;
             return this;
         }
 
-        /** Of the random offsets and the file's contents. */
+        /** Returns the random seed for the read offsets and the file's contents. */
         public long seed() {
             return seed;
         }
 
         /**
-         * Checks the bounds and makes the probe; the context cannot make another.
+         * Validates the parameters and creates the probe.
          *
-         * @throws IllegalArgumentException if something is out of bounds
-         * @throws IllegalStateException if called twice
+         * @throws IllegalArgumentException if a parameter is missing or out of range
+         * @throws IllegalStateException if this context has already created a probe
          */
         public DirectReadLatency conclude() {
             if (concluded) {

@@ -1,9 +1,10 @@
 package io.stowage.probe;
 
 /**
- * One real disk, and what it says of itself.
+ * The result of reading one physical disk's SMART health.
  *
- * @param device the kernel's name, as in {@code nvme3n1} or {@code sda}
- * @param report its answer, or why there is none: no permission, no SMART, asleep, gone, or no answer in time
+ * @param device the kernel name, such as {@code nvme3n1} or {@code sda}
+ * @param report the health data, or the reason why there is none: no permission, no SMART, spun down, removed, or timed
+ *     out
  */
 public record DiskHealth(String device, Reading<DiskHealthReport> report) {}

@@ -10,12 +10,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Finds the real disks behind a path, and asks each for its health: NVMe drives by admin commands, ATA disks by
- * {@code SG_IO}. It only reads, wakes no sleeping disk, and throws nothing. Drives answer only to root.
+ * Finds the physical disks behind a path and reads their SMART health: NVMe drives by admin commands, ATA disks by
+ * {@code SG_IO}. It only reads, wakes no sleeping disk, and throws no exceptions. Reading health requires root.
  *
- * <p>The search has the time limit, and so have the disks, which are asked at once. Keep one probe for all rounds: a disk that still owes an answer
- * is not asked again, and its reading says so at once. Thread-safe, but two threads that ask one disk at the same moment
- * get that reading too.
+ * <p>The timeout applies once to finding the disks and once to querying them, which is done in parallel. Reuse one
+ * instance: a disk with an outstanding call is not queried again, and immediately gives an unavailable reading.
+ * Thread-safe, but concurrent queries of one disk give that reading too.
  */
 public final class DiskHealthProbe {
     private final KernelRoots roots;
@@ -26,9 +26,9 @@ public final class DiskHealthProbe {
     private final BoundedCalls calls = new BoundedCalls();
 
     /**
-     * A probe of one machine.
+     * Creates a probe.
      *
-     * @param answerLimitNs how long to wait for each disk
+     * @param answerLimitNs the timeout for each disk
      */
     public DiskHealthProbe(final KernelRoots roots, final long answerLimitNs) {
         this(roots, answerLimitNs, new DriveCommands());
@@ -43,16 +43,16 @@ public final class DiskHealthProbe {
     }
 
     /**
-     * The real disks behind a path, each with its health.
+     * Reads the health of each physical disk behind a path.
      *
-     * @param path a file, a directory, or the node of a block device
-     * @return by name, or why they cannot be found
+     * @param path a file, a directory, or a block device node
+     * @return the disks sorted by name, or the reason why they cannot be found
      */
     public Reading<List<DiskHealth>> behind(final Path path) {
         return disksBehind(path).map(names -> of(names, answerLimitNs));
     }
 
-    /** The names of the real disks behind a path, as {@link #behind} finds them; no disk is asked. */
+    /** Returns the kernel names of the physical disks behind a path, without sending them any command. */
     public Reading<List<String>> disksBehind(final Path path) {
         return calls.call("disks behind " + path, answerLimitNs, () -> {
             if (!Platform.current().isSupported()) {
@@ -69,15 +69,15 @@ public final class DiskHealthProbe {
     }
 
     /**
-     * The health of one real disk.
+     * Reads the health of one physical disk.
      *
-     * @param name the kernel's, as in {@code nvme3n1}
+     * @param name the kernel name, such as {@code nvme3n1}
      */
     public DiskHealth of(final String name) {
         return of(List.of(name), answerLimitNs).getFirst();
     }
 
-    /** The health of real disks, within one time for all of them. */
+    /** Reads the health of several physical disks in parallel, within one shared timeout. */
     List<DiskHealth> of(final List<String> names, final long limitNs) {
         final List<Supplier<Reading<DiskHealthReport>>> answers = names.stream()
                 .map(name -> calls.begin("SMART of " + name, limitNs, () -> read(name)))
@@ -87,7 +87,8 @@ public final class DiskHealthProbe {
                 .toList();
     }
 
-    // Commands go only to disks that sysfs shows to understand them: some USB bridges and RAID adapters hang on others.
+    // Send commands only to disks that sysfs shows to support them: some USB bridges and RAID adapters hang on
+    // unsupported commands.
     private DiskHealthReport read(final String name) throws IOException {
         final Path folder = roots.sys().resolve("block").resolve(name);
         if (!Files.isDirectory(folder)) {

@@ -4,16 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a drive says of itself (SMART). A value that this kind of disk does not have is unavailable.
+ * A drive's SMART health data. Values that this kind of disk does not provide are unavailable.
  *
- * @param device the kernel's name, as in {@code nvme3n1}
- * @param percentageUsed how much of its rated endurance is used up; may exceed 100
- * @param sparePercent how much of its spare capacity is left
- * @param spareThresholdPercent the spare below which its maker calls it failed
- * @param mediaErrors over its life. NVMe: errors it could not correct. ATA: those, plus reallocated and pending sectors
- * @param criticalWarning NVMe's bits, such as {@link #SPARE_LOW}; 0 if all is well
- * @param failing whether the drive itself says that it fails. NVMe: any critical warning but {@link #TEMPERATURE}, which
- *     passes, and {@link #RELIABILITY_DEGRADED} from wear alone. ATA: the verdict of SMART RETURN STATUS
+ * @param device the kernel name, such as {@code nvme3n1}
+ * @param percentageUsed the used share of its rated endurance; may exceed 100
+ * @param sparePercent the remaining share of its spare capacity
+ * @param spareThresholdPercent the spare level below which the vendor considers it failed
+ * @param mediaErrors the lifetime count of uncorrectable errors; for ATA, plus reallocated and pending sectors
+ * @param criticalWarning NVMe's warning bits, such as {@link #SPARE_LOW}; 0 if there are none
+ * @param failing whether the drive reports that it is failing. NVMe: any critical warning except {@link #TEMPERATURE},
+ *     which is transient, and {@link #RELIABILITY_DEGRADED} caused by wear alone. ATA: the result of SMART RETURN
+ *     STATUS
  */
 public record DiskHealthReport(
         String device,
@@ -32,9 +33,9 @@ public record DiskHealthReport(
     public static final int TEMPERATURE = 1 << 1;
     /** Critical warning: media or internal errors have degraded its reliability. */
     public static final int RELIABILITY_DEGRADED = 1 << 2;
-    /** Critical warning: it takes no more writes. */
+    /** Critical warning: the drive has become read-only. */
     public static final int READ_ONLY = 1 << 3;
-    /** Critical warning: what saves its cache at a loss of power has failed. */
+    /** Critical warning: the power-loss protection of the drive's cache has failed. */
     public static final int BACKUP_FAILED = 1 << 4;
 
     /** The wear at which the rated endurance is used up. */
@@ -48,7 +49,7 @@ public record DiskHealthReport(
             "power-loss protection failed",
             "persistent memory read-only");
 
-    /** The critical warnings in words, one for each bit that is set. */
+    /** Returns a description of each critical warning bit that is set. */
     public List<String> warnings() {
         final int bits = criticalWarning.orElse(0);
         final List<String> words = new ArrayList<>();

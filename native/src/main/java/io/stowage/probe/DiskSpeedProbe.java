@@ -12,18 +12,20 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures latency and bandwidth of a disk with each {@link Workload}, on a {@link DirectFile} of its own: by io_uring
- * where the kernel allows it, else by {@code pread} and {@code pwrite}. It keeps the disk busy and writes up to three
- * times the file's length, so it is for an operator who asks; {@link DirectReadLatency} is the light one. Thread-safe;
- * asked about a directory that it still measures, it refuses.
+ * Measures a disk's latency and bandwidth under each {@link Workload}, on a temporary {@link DirectFile}. It uses
+ * io_uring if the kernel allows, and otherwise {@code pread} and {@code pwrite}. It saturates the disk and writes up to
+ * three times the file's length, so run it only at an operator's request; {@link DirectReadLatency} is the lightweight
+ * probe.
+ *
+ * <p>Thread-safe. A second measurement of a directory is refused while one is in progress.
  */
 public final class DiskSpeedProbe {
-    /** The usual length of the file: 128 MiB. */
+    /** The default length of the temporary file: 128 MiB. */
     public static final long FILE_BYTES_DEFAULT = 128L << 20;
-    /** The usual time for each workload: half a second. */
+    /** The default duration of each workload: half a second. */
     public static final long WORKLOAD_LIMIT_NS_DEFAULT = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** A disk with less than this part free is nearly full: others need what is left. */
+    /** A disk with less than 1/20 of its space free is not measured, because other users need that space. */
     private static final int NEARLY_FULL_PART = 20;
 
     private final long fileBytes;
@@ -33,11 +35,11 @@ public final class DiskSpeedProbe {
     private final BoundedCalls calls = new BoundedCalls();
 
     /**
-     * A probe within bounds.
+     * Creates a probe.
      *
-     * @param fileBytes the most that the file may take: whole MiB
-     * @param workloadLimitNs how long each workload makes requests
-     * @param answerLimitNs how long to wait, for each workload, for the requests that are then under way
+     * @param fileBytes the maximum length of the temporary file; a multiple of 1 MiB
+     * @param workloadLimitNs how long each workload issues requests
+     * @param answerLimitNs the extra time, for each workload, to wait for requests in flight
      */
     public DiskSpeedProbe(final long fileBytes, final long workloadLimitNs, final long answerLimitNs) {
         this(fileBytes, workloadLimitNs, answerLimitNs, () -> IoUring.open(Workload.QUEUE_DEPTH_MAX));
@@ -58,8 +60,8 @@ public final class DiskSpeedProbe {
     }
 
     /**
-     * Measures the disk of a directory. Returns within its bounds even if the disk hangs, and at once if the calling
-     * thread is interrupted; the measuring thread then ends as soon as the disk answers.
+     * Measures the disk that holds a directory. Returns within the time limits even if the disk hangs, and immediately
+     * if the calling thread is interrupted; the measuring thread then ends once the disk responds.
      */
     public Reading<DiskSpeedReport> measure(final Path directory) {
         final AtomicBoolean abandoned = new AtomicBoolean();
@@ -89,7 +91,7 @@ public final class DiskSpeedProbe {
                         run(ring, file, new WorkloadRun(workload, blockBytes, lengthBytes, workloadLimitNs, abandoned));
                 results.add(result);
                 if (workload == Workload.SEQUENTIAL_WRITE) {
-                    // A slow disk gets a shorter file. What was never written would be read without the disk.
+                    // Use only the part that was written in time: reads of unwritten ranges would not reach the disk.
                     lengthBytes = result.requestCount() * blockBytes;
                 }
             }

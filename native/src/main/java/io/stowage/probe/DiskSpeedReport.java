@@ -4,24 +4,24 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * How fast a disk reads and writes.
+ * The measured read and write performance of a disk.
  *
- * @param engine {@link #IO_URING}, or {@link #PREAD} with a thread for each place in the queue
- * @param whyNotIoUring the kernel's refusal; empty if io_uring was used
- * @param fileBytes how long the file got in its time
+ * @param engine {@link #IO_URING}, or {@link #PREAD} with one thread for each queue slot
+ * @param whyNotIoUring the reason why io_uring was unavailable; empty if it was used
+ * @param fileBytes the length of the file that was written within the time limit
  */
 public record DiskSpeedReport(
         Path directory, ReadMode mode, String engine, String whyNotIoUring, long fileBytes, List<Result> results) {
-    /** The engine where the kernel allows it. */
+    /** The preferred I/O engine. */
     public static final String IO_URING = "io_uring";
-    /** The engine elsewhere: {@code pread} and {@code pwrite}. */
+    /** The fallback I/O engine: {@code pread} and {@code pwrite}. */
     public static final String PREAD = "pread";
 
     /**
      * The result of one workload.
      *
-     * @param elapsedNs from the first request to the last completion; for writes, to the end of the flush behind them
-     * @param p50Ns half of the requests took no longer; without the flush
+     * @param elapsedNs the time from the first request to the last completion; for writes, including the final flush
+     * @param p50Ns the median request latency, excluding the flush
      */
     public record Result(
             Workload workload,

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the real disks behind a block device, in sysfs: from a partition to its disk, and from device mapper, software
- * RAID and bcache to their members ({@code slaves}), to any depth. A loop device counts as a disk. So does an NVMe
- * namespace with several paths: the kernel hides the paths, and sends a command along one that works.
+ * Finds the physical disks behind a block device, using sysfs: from a partition to its disk, and from device mapper,
+ * software RAID and bcache to their members ({@code slaves}), to any depth. A loop device counts as a disk. So does a
+ * multipath NVMe namespace, because the kernel hides its paths and sends each command along a working one.
  */
 final class DiskStack {
     private static final int FILE_TYPE_MASK = 0xf000;
@@ -30,17 +30,17 @@ final class DiskStack {
         return ((int) Files.getAttribute(path, "unix:mode") & FILE_TYPE_MASK) == BLOCK_DEVICE;
     }
 
-    /** The names of the disks behind a device's node. */
+    /** Returns the sorted names of the disks behind a device node. */
     List<String> behindNode(final Path node) throws IOException {
         return behind(List.of(folderOfNode(node)));
     }
 
-    /** The names of the disks behind a whole device such as {@code md0}. */
+    /** Returns the sorted names of the disks behind a whole device such as {@code md0}. */
     List<String> behindName(final String name) throws IOException {
         return behind(List.of(sys.resolve("block").resolve(name)));
     }
 
-    /** The names of the disks behind a file system. */
+    /** Returns the sorted names of the disks behind a file system. */
     List<String> behind(final FileSystemReport fileSystem) throws IOException {
         if (fileSystem.type().equals("btrfs")) {
             return behind(membersOfBtrfs(Path.of(fileSystem.device())));
@@ -79,13 +79,15 @@ final class DiskStack {
             if (Files.exists(member)) {
                 descend(member, seen, disks);
             } else {
-                // Pulled while in use: the link stays and leads nowhere. Its reading will say that it is gone.
+                // A disk that is removed while in use leaves a dangling link. Its health reading will report it as
+                // gone.
                 disks.add(diskOfLink(member));
             }
         }
     }
 
-    // A partition's folder lies in its disk's, whose name it begins with. An NVMe drive's lies in its controller's.
+    // A partition's directory is inside its disk's, and its name starts with the disk's. An NVMe drive's is inside its
+    // controller's.
     private static String diskOfLink(final Path link) throws IOException {
         final String name = String.valueOf(link.getFileName());
         final String above = String.valueOf(
@@ -105,7 +107,7 @@ final class DiskStack {
         return Stream.concat(working, paths.stream()).limit(1).toList();
     }
 
-    // A mount of btrfs names one of its devices; the file system's own folder names them all.
+    // A btrfs mount names only one of its devices; its sysfs directory lists them all.
     private List<Path> membersOfBtrfs(final Path node) throws IOException {
         final Path mounted = folderOfNode(node).toRealPath();
         for (final Path fileSystem : entriesOf(sys.resolve("fs/btrfs"))) {
@@ -117,7 +119,7 @@ final class DiskStack {
         return List.of(mounted);
     }
 
-    // How the C library packs both numbers: see major(3).
+    // For the encoding of major and minor numbers, see major(3).
     private Path folderOfNode(final Path node) throws IOException {
         final long number = (long) Files.getAttribute(node, "unix:rdev");
         final long major = ((number >>> 8) & 0xfff) | ((number >>> 32) & 0xfffff000L);

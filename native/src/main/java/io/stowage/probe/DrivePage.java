@@ -3,7 +3,7 @@ package io.stowage.probe;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** A page of bytes from a drive: little-endian numbers without sign, and texts padded with spaces. */
+/** Decodes a data page from a drive: unsigned little-endian numbers and space-padded strings. */
 final class DrivePage {
     private final ByteBuffer bytes;
 
@@ -19,7 +19,7 @@ final class DrivePage {
         return Short.toUnsignedInt(bytes.getShort(offset));
     }
 
-    /** A counter of 128 bits; {@link Long#MAX_VALUE} if it is more. */
+    /** Reads a 128-bit counter, saturating at {@link Long#MAX_VALUE}. */
     long u128(final int offset) {
         final long low = bytes.getLong(offset);
         return low < 0 || bytes.getLong(offset + Long.BYTES) != 0 ? Long.MAX_VALUE : low;
@@ -29,12 +29,12 @@ final class DrivePage {
         return text(offset, length, 0);
     }
 
-    /** A text of ATA, which swaps the two characters of each word. */
+    /** Reads an ATA string, in which the two characters of each word are swapped. */
     String swappedText(final int offset, final int length) {
         return text(offset, length, 1);
     }
 
-    // Firmware may put anything here, and the text goes to terminals.
+    // Replaces unprintable characters, because firmware may return any bytes and the text is shown on terminals.
     private String text(final int offset, final int length, final int swap) {
         final StringBuilder text = new StringBuilder(length);
         for (int i = 0; i < length; i++) {
@@ -44,7 +44,7 @@ final class DrivePage {
         return text.toString().strip();
     }
 
-    /** Whether all bytes add up to 0, which is ATA's checksum. */
+    /** Verifies the ATA checksum: all bytes must add up to 0 modulo 256. */
     boolean addsUp() {
         int sum = 0;
         for (int i = 0; i < bytes.limit(); i++) {

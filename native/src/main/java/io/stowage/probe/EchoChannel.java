@@ -8,14 +8,14 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
 import org.jspecify.annotations.Nullable;
 
-/** Datagrams without waiting and without exceptions: what the network refuses is as good as lost. */
+/** Non-blocking UDP operations for the echo probe. Send and receive errors are treated as packet loss. */
 final class EchoChannel {
     private EchoChannel() {}
 
     /**
-     * Opens a channel that never waits.
+     * Opens and binds a non-blocking channel.
      *
-     * @throws IOException if the address is taken, or none of this machine
+     * @throws IOException if the address is in use or not local
      */
     static DatagramChannel open(final InetSocketAddress address) throws IOException {
         final DatagramChannel channel = DatagramChannel.open();
@@ -29,10 +29,10 @@ final class EchoChannel {
     }
 
     /**
-     * Takes the next datagram.
+     * Receives the next datagram, if any.
      *
-     * @param packet gets the datagram, from 0 to its limit; what does not fit is cut off
-     * @return the sender, null if there is none
+     * @param packet receives the datagram, from 0 to its limit; a longer one is truncated
+     * @return the sender, or null if nothing was received
      */
     static @Nullable SocketAddress receive(final DatagramChannel channel, final ByteBuffer packet) {
         try {
@@ -44,12 +44,15 @@ final class EchoChannel {
         }
     }
 
-    /** Sends a datagram: false if this machine has no room for it now; true if it left, or is lost already. */
+    /**
+     * Sends a datagram. Returns false if the socket's send buffer is full, and true if it was sent or dropped because
+     * of an error.
+     */
     static boolean send(final DatagramChannel channel, final ByteBuffer packet, final SocketAddress receiver) {
         try {
             return channel.send(packet.rewind(), receiver) > 0;
         } catch (final IOException | UnsupportedAddressTypeException e) {
-            // No route, a firewall, a forged sender that nobody can reach.
+            // For example no route, a firewall, or an unreachable spoofed sender.
             return true;
         }
     }

@@ -3,8 +3,8 @@ package io.stowage.probe;
 import java.nio.ByteBuffer;
 
 /**
- * The packet of {@link PathProbe}, which {@link EchoResponder} sends back with another kind. Numbers begin with their
- * highest byte.
+ * The layout of the packet that {@link PathProbe} sends, and that {@link EchoResponder} returns with its kind changed.
+ * Numbers are big-endian.
  *
  * <pre>
  *   0              4         5       6         8                  16                 24
@@ -14,41 +14,33 @@ import java.nio.ByteBuffer;
  * </pre>
  */
 final class EchoLayout {
-    /** Where {@link #MAGIC} is. */
     static final int MAGIC_OFFSET = 0;
-    /** Where {@link #VERSION} is. */
     static final int VERSION_OFFSET = MAGIC_OFFSET + Integer.BYTES;
     /** {@link #QUESTION} or {@link #ANSWER}. */
     static final int KIND_OFFSET = VERSION_OFFSET + Byte.BYTES;
-    /** The asker's number of the packet, for each peer its own. */
+    /** The prober's sequence number, counted separately for each peer. */
     static final int SEQUENCE_OFFSET = KIND_OFFSET + Byte.BYTES + Short.BYTES;
-    /** When the asker sent it, by the asker's clock. */
+    /** The send time, by the prober's clock. */
     static final int SENT_NS_OFFSET = SEQUENCE_OFFSET + Long.BYTES;
-    /** All of it; there are no others. */
+    /** The length of every valid packet. */
     static final int SIZE_BYTES = SENT_NS_OFFSET + Long.BYTES;
 
     /** "STWE". */
     static final int MAGIC = 0x53545745;
-    /** Of this layout. */
     static final byte VERSION = 1;
-    /** To be sent back. */
+    /** The kind of a packet that is to be echoed. */
     static final byte QUESTION = 1;
-    /** Sent back; never to be answered. */
+    /** The kind of an echoed packet, which is never echoed again. */
     static final byte ANSWER = 2;
 
     private EchoLayout() {}
 
-    /** A buffer for packets: with room for one byte more, by which a packet that is too long gives itself away. */
+    /** Allocates a packet buffer with one extra byte, so that oversized packets can be detected. */
     static ByteBuffer newBuffer() {
         return ByteBuffer.allocateDirect(SIZE_BYTES + 1);
     }
 
-    /**
-     * Whether a buffer holds a packet of this layout.
-     *
-     * @param packet what was received, from 0 to its limit
-     * @return false for anything else
-     */
+    /** Returns whether the buffer, from 0 to its limit, holds a valid packet of the given kind. */
     static boolean isA(final byte kind, final ByteBuffer packet) {
         return packet.limit() == SIZE_BYTES
                 && packet.getInt(MAGIC_OFFSET) == MAGIC

@@ -7,9 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 
 /**
- * Sends the packets of other nodes' {@link PathProbe}s back. Has no thread: whoever polls it drives it, and a poll never
- * waits. An answer is as long as its question and goes nowhere else, answers are never answered, and everything else is
- * ignored, so that nobody can use it to flood others. Not thread-safe.
+ * Echoes the packets of other nodes' {@link PathProbe}s. It has no thread: the caller polls it, and a poll never
+ * blocks. To prevent traffic amplification, a reply is as long as its request and goes only to the sender, and all
+ * other packets, including replies, are ignored. Not thread-safe.
  */
 public final class EchoResponder implements AutoCloseable {
     private static final int PACKETS_PER_POLL_MAX = 256;
@@ -22,25 +22,25 @@ public final class EchoResponder implements AutoCloseable {
     }
 
     /**
-     * Begins to listen.
+     * Binds a responder to a UDP address.
      *
-     * @param address the address that the peers ask, so that answers come from there; port 0 for any free one
-     * @throws IOException if the address is taken, or none of this machine
+     * @param address the address that the peers probe, so that replies come from it; port 0 for any free port
+     * @throws IOException if the address is in use or not local
      */
     public static EchoResponder listen(final InetSocketAddress address) throws IOException {
         return new EchoResponder(EchoChannel.open(address));
     }
 
     /**
-     * Where it listens.
+     * Returns the bound address.
      *
-     * @throws IOException if it is closed
+     * @throws IOException if the responder is closed
      */
     public InetSocketAddress address() throws IOException {
         return (InetSocketAddress) channel.getLocalAddress();
     }
 
-    /** Answers what has come: packets read, also those without an answer; 0 if there is nothing to do. */
+    /** Echoes pending requests. Returns the number of packets read, including ignored ones. */
     public int poll() {
         int packetCount = 0;
         while (packetCount < PACKETS_PER_POLL_MAX) {

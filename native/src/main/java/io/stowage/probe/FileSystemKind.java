@@ -2,18 +2,18 @@ package io.stowage.probe;
 
 import java.util.Set;
 
-/** What stands behind a mounted file system. */
+/** The kind of storage that backs a mounted file system. */
 public enum FileSystemKind {
-    /** A device of this machine: files survive, and the space is ours to measure. */
+    /** A persistent local device, whose space can be measured. */
     LOCAL,
-    /** Another machine, or a program of the user: may hang for as long as that does. */
+    /** A network or FUSE file system, which hangs if its server does. */
     REMOTE,
-    /** Layers over other file systems, as the root of a container. */
+    /** An overlay on other file systems, such as the root of a container. */
     LAYERED,
-    /** No disk at all: memory and the kernel's own trees. */
+    /** No disk: an in-memory or kernel file system. */
     PSEUDO;
 
-    // Types that need no device of their own (nodev in /proc/filesystems) and keep files on disks all the same.
+    // Types that are marked nodev in /proc/filesystems but still store files on local disks.
     private static final Set<String> LOCAL_WITHOUT_DEVICE = Set.of("zfs", "ubifs", "jffs2", "bcachefs");
     private static final Set<String> REMOTE_TYPES = Set.of(
             "nfs",
@@ -34,16 +34,16 @@ public enum FileSystemKind {
             "prl_fs");
     private static final Set<String> LAYERED_TYPES = Set.of("overlay", "aufs", "ecryptfs");
     private static final String FUSE_PREFIX = "fuse.";
-    // Programs behind fuse that show no files of a user.
+    // FUSE file systems that hold no user data.
     private static final Set<String> PSEUDO_FUSE =
             Set.of("fuse.lxcfs", "fuse.gvfsd-fuse", "fuse.portal", "fuse.snapfuse");
 
     /**
-     * The kind of a type.
+     * Classifies a file system type.
      *
-     * @param type as in {@code mountinfo}, "ext4"
+     * @param type the type as in {@code mountinfo}, such as "ext4"
      * @param deviceTypes the types that need a block device, from {@code /proc/filesystems}
-     * @return the kind; {@link #PSEUDO} for what is unknown and needs no device
+     * @return the kind; {@link #PSEUDO} for an unknown type that needs no device
      */
     static FileSystemKind of(final String type, final Set<String> deviceTypes) {
         if (deviceTypes.contains(type) || LOCAL_WITHOUT_DEVICE.contains(type)) {

@@ -11,22 +11,22 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Lists the mounted real file systems and finds the one of a path. Each file system is asked with a time limit, as one
- * on a dead server or disk never answers. Keep one probe for all rounds: it remembers which file systems still owe an
- * answer. Thread-safe.
+ * Lists the mounted file systems, and finds the one that holds a path. Each is queried with a timeout, because one on a
+ * dead server or disk may hang. Reuse one instance, because it tracks which file systems still have a call outstanding.
+ * Thread-safe.
  */
 public final class FileSystemProbe {
     private final KernelRoots roots;
     private final long answerLimitNs;
     private final BoundedCalls calls = new BoundedCalls();
 
-    /** What one mount point answered; not usable if it is no directory or another mount hides it. */
+    /** The result of querying a mount point. It is not usable if it is not a directory or another mount hides it. */
     private record Visit(boolean usable, FileSystemSpace space) {}
 
     /**
-     * A probe of one machine.
+     * Creates a probe.
      *
-     * @param answerLimitNs how long to wait for each file system
+     * @param answerLimitNs the timeout for each file system
      */
     public FileSystemProbe(final KernelRoots roots, final long answerLimitNs) {
         this.roots = roots;
@@ -34,20 +34,18 @@ public final class FileSystemProbe {
     }
 
     /**
-     * The real file systems mounted here, each once; memory and the kernel's own trees are left out. On systems other
-     * than Linux what the JVM knows.
+     * Lists each mounted file system once, omitting in-memory and kernel file systems. On platforms other than Linux,
+     * it uses the JVM's list.
      *
-     * @return in the order of mounting, or why they cannot be listed
+     * @return the file systems in mount order, or the reason why they cannot be listed
      */
     public Reading<List<FileSystemReport>> mounted() {
         return mounted(new Deadline(Long.MAX_VALUE));
     }
 
     /**
-     * As {@link #mounted()}, within a time for all of them.
-     *
-     * @param deadline after which no file system is asked any more
-     * @return the file systems; those not asked say so
+     * Like {@link #mounted()}, but with an overall deadline. File systems that are reached after it are not queried,
+     * and their space is unavailable.
      */
     Reading<List<FileSystemReport>> mounted(final Deadline deadline) {
         return ReadingSource.readingOf(() -> {
@@ -84,16 +82,16 @@ public final class FileSystemProbe {
     }
 
     /**
-     * The file system of a path, real or not.
+     * Finds the file system that holds a path, even if it is a pseudo file system.
      *
-     * @param path any file or directory that is there
-     * @return the file system, or why it cannot be found
+     * @param path an existing file or directory
+     * @return the file system, or the reason why it cannot be found
      */
     public Reading<FileSystemReport> of(final Path path) {
         return of(path, answerLimitNs);
     }
 
-    /** As {@link #of(Path)}, however long it takes: for a file system without which the caller cannot go on. */
+    /** Like {@link #of(Path)}, but without a timeout, for callers that cannot proceed without the result. */
     public Reading<FileSystemReport> await(final Path path) {
         return of(path, Long.MAX_VALUE);
     }
@@ -113,11 +111,11 @@ public final class FileSystemProbe {
     }
 
     /**
-     * Asks a file system something else, with the same time limit.
+     * Runs any other file system call with this probe's timeout.
      *
-     * @param subject  what is asked, as in "identity of /mnt/data"; it is asked once at a time
-     * @param question that may never be answered
-     * @return the answer, or why there is none
+     * @param subject describes the call, as in "identity of /mnt/data"; only one call for each subject runs at a time
+     * @param question the call, which may hang
+     * @return the result, or the reason why there is none
      */
     public <T> Reading<T> ask(final String subject, final Supplier<T> question) {
         return calls.call(subject, answerLimitNs, question::get);

@@ -5,14 +5,14 @@ import java.nio.file.Path;
 /**
  * One mounted file system.
  *
- * @param mountPoint where it is mounted; at one place of several the most useful one
- * @param device what is mounted: a device's node, {@code server:/path}, or a name
- * @param deviceNumber {@code major:minor} as in {@code mountinfo}; major 0 if no single block device is behind it; blank
- *     if this system does not say
- * @param type as in {@code mountinfo}, "ext4"
- * @param kind what stands behind it
- * @param readOnly whether it is mounted without writing, there or as a whole
- * @param space how much it holds
+ * @param mountPoint the mount point; the most useful one if there are several
+ * @param device the mount source: a device node, {@code server:/path}, or a name
+ * @param deviceNumber {@code major:minor} as in {@code mountinfo}; major 0 if no single block device backs it; blank if
+ *     unknown
+ * @param type the type as in {@code mountinfo}, such as "ext4"
+ * @param kind the kind of backing storage
+ * @param readOnly whether this mount or the whole file system is read-only
+ * @param space its capacity and free space
  */
 public record FileSystemReport(
         Path mountPoint,

@@ -3,16 +3,16 @@ package io.stowage.probe;
 import io.stowage.probe.linux.StatVfs;
 
 /**
- * How much a file system holds. What a file system claims beyond {@link Long#MAX_VALUE} bytes is shown as that.
+ * The capacity and free space of a file system. Values saturate at {@link Long#MAX_VALUE}.
  *
- * @param freeBytes      unused, what is kept for root included
- * @param availableBytes unused and open to everybody: what a chunk may count on
- * @param fileCount      files it can hold; 0 if it does not count them
- * @param freeFileCount  files it can still take; 0 if it does not count them
+ * @param freeBytes the free space, including that reserved for root
+ * @param availableBytes the free space available to unprivileged users, on which a chunk can rely
+ * @param fileCount the total number of inodes; 0 if the file system does not count them
+ * @param freeFileCount the number of free inodes; 0 if the file system does not count them
  */
 public record FileSystemSpace(
         long totalBytes, long freeBytes, long availableBytes, long fileCount, long freeFileCount) {
-    /** From the kernel's unsigned block counts: bytes and files. */
+    /** Converts the unsigned block and inode counts of {@code statvfs}. */
     static FileSystemSpace of(final StatVfs answer) {
         return new FileSystemSpace(
                 bytes(answer.blockCount(), answer.fragmentBytes()),

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Two ways to keep a workload's queue full. Both return only when every request has come back, however long that takes:
- * until then the kernel may write to their buffers.
+ * Runs a disk workload at its full queue depth, with either io_uring or threads. Both return only when every request
+ * has completed, however long that takes, because until then the kernel may write to the buffers.
  */
 final class IoEngines {
     private IoEngines() {}
 
     /**
-     * Runs a workload through a ring.
+     * Runs a workload with io_uring.
      *
-     * @throws IOException if the ring itself fails; the run has the failures of requests
+     * @throws IOException if the ring itself fails; failed requests are recorded in {@code run}
      */
     @SuppressWarnings("MustBeClosedChecker") // The arena is closed only if that is safe.
     static void byRing(final IoUring ring, final DirectFile file, final WorkloadRun run) throws IOException {
@@ -43,7 +43,7 @@ final class IoEngines {
                 startsNs[place] = addNext(ring, file.open(), run, buffers[place], place);
             }
         } finally {
-            // A ring that broke does not tell when the kernel is done with the buffers: they are given up, not freed.
+            // After a ring failure the kernel may still be using the buffers, so they are leaked and not freed.
             if (ring.isIdle()) {
                 arena.close();
             }
@@ -63,7 +63,7 @@ final class IoEngines {
         return System.nanoTime();
     }
 
-    /** Runs a workload by {@code pread} and {@code pwrite}, with a thread for each place in the queue. */
+    /** Runs a workload with {@code pread} and {@code pwrite}, using one thread for each queue slot. */
     static void byThreads(final DirectFile file, final WorkloadRun run) {
         try (Arena arena = Arena.ofShared()) {
             final List<CompletableFuture<Void>> threads = new ArrayList<>();
@@ -79,7 +79,7 @@ final class IoEngines {
                                     .start(task)));
                 }
             } catch (final OutOfMemoryError e) {
-                // What Thread.start throws when the system grants no further thread.
+                // Thread.start throws this when the system's thread limit is reached.
                 run.failed(new IOException("no threads for a queue of "
                         + run.workload().queueDepth() + "; raise the limit of processes (ulimit -u)"));
             }

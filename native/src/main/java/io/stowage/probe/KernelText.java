@@ -11,22 +11,18 @@ import java.nio.file.Path;
 final class KernelText {
     private KernelText() {}
 
-    /** A file's text without the line's end: the text, or why it cannot be read; a blank file counts as unreadable. */
+    /** Reads a file's trimmed text. The reading is unavailable if the file is blank or unreadable. */
     static Reading<String> text(final Path file) {
         return possiblyBlank(file)
                 .flatMap(text -> text.isEmpty() ? Reading.unavailable(file + ": empty") : Reading.measured(text));
     }
 
-    /**
-     * A file's text without the line's end; a blank file is a value too.
-     *
-     * @return the text, or why it cannot be read
-     */
+    /** Reads a file's trimmed text, which may be empty. */
     static Reading<String> possiblyBlank(final Path file) {
         return ReadingSource.readingOf(() -> contentOf(file).strip());
     }
 
-    /** A file's whole number: the number, or why there is none. */
+    /** Reads a file that holds one decimal integer. */
     static Reading<Long> number(final Path file) {
         return text(file).flatMap(text -> {
             try {
@@ -37,7 +33,7 @@ final class KernelText {
         });
     }
 
-    /** A file's 0 or 1: whether it is 1, or why there is neither. */
+    /** Reads a file that holds 0 or 1 as a boolean. */
     static Reading<Boolean> flag(final Path file) {
         return number(file)
                 .flatMap(number -> number == 0 || number == 1
@@ -45,18 +41,13 @@ final class KernelText {
                         : Reading.unavailable(file + ": '" + number + "' is neither 0 nor 1"));
     }
 
-    /**
-     * All of a file.
-     *
-     * @param file of procfs or sysfs; drivers may put any bytes there, what is no UTF-8 is replaced
-     * @throws IOException if it cannot be read
-     */
+    /** Reads a whole procfs or sysfs file. Drivers may return any bytes, so invalid UTF-8 is replaced. */
     static String contentOf(final Path file) throws IOException {
-        // Through a buffer: the kernel gives a sysctl to the first read alone, however little that asks for.
+        // Buffered, because the kernel returns a sysctl's value only to the first read, however short that read is.
         try (InputStream content = new BufferedInputStream(Files.newInputStream(file))) {
             return new String(content.readAllBytes(), StandardCharsets.UTF_8);
         } catch (final IOException e) {
-            // A driver's refusal comes as an exception that names no file.
+            // An error from a driver does not include the file's name.
             final String reason = ReadingSource.reasonOf(e);
             throw reason.contains(file.toString()) ? e : new IOException(file + ": " + reason, e);
         }

@@ -28,7 +28,7 @@ final class LatencyMeasurement {
     private final Deadline deadline;
     private final Histogram histogram = new Histogram(SIGNIFICANT_DIGITS);
 
-    /** Its time begins now. */
+    /** Creates the measurement, and starts its time limit. */
     LatencyMeasurement(final DirectReadLatency.Bounds bounds, final BooleanSupplier cancelled) {
         this.bounds = bounds;
         this.cancelled = cancelled;
@@ -37,9 +37,9 @@ final class LatencyMeasurement {
     }
 
     /**
-     * Writes, reads, and drops the file.
+     * Writes the temporary file, times random reads of it, and deletes it.
      *
-     * @throws IOException if not even one read could be made
+     * @throws IOException if I/O fails, free space is short, or the run ends before the first read
      */
     LatencyReport measure() throws IOException {
         checkSpace();
@@ -66,7 +66,7 @@ final class LatencyMeasurement {
         }
     }
 
-    // Real data, not just allocated: a file system answers reads of what was never written without asking the disk.
+    // Writes real data, because reads of allocated but unwritten blocks do not reach the disk.
     private @Nullable Ending write(final DirectFile file) throws IOException {
         final int blockBytes = file.blockBytes(bounds.blockBytes());
         final long wholeBytes = wholeBytes(blockBytes);
@@ -85,7 +85,7 @@ final class LatencyMeasurement {
         return null;
     }
 
-    // The file system may demand larger blocks than were asked for.
+    // Rounds the file's length to whole blocks, which the file system may require to be larger than requested.
     private long wholeBytes(final int blockBytes) {
         return Math.max(blockBytes, bounds.fileBytes() - bounds.fileBytes() % blockBytes);
     }

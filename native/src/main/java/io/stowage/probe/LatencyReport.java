@@ -4,21 +4,17 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a latency probe measured; of a probe that ended early, what it had until then.
+ * The result of a read latency probe. If the probe ended early, it covers the reads until then.
  *
- * @param directory  where its file was
- * @param mode       how it read, direct or through the page cache
- * @param ending     why it ended
- * @param queueDepth reads under way at the same time
- * @param blockBytes length of each read
- * @param fileBytes  length of its file
- * @param elapsedNs  time from the first read to the last
- * @param meanNs     mean of all reads
- * @param p50Ns      half of the reads took no longer
- * @param p90Ns      90 % of the reads took no longer
- * @param p99Ns      99 % of the reads took no longer
- * @param p999Ns     99.9 % of the reads took no longer
- * @param histogram  counts by latency, ascending, without empty buckets
+ * @param directory the directory of the temporary file
+ * @param mode whether reads were direct or went through the page cache
+ * @param ending the reason why the probe ended
+ * @param queueDepth the number of reads in flight at a time
+ * @param blockBytes the length of each read
+ * @param fileBytes the length of the temporary file
+ * @param elapsedNs the time from the first read to the last
+ * @param p999Ns the 99.9th percentile of the latency
+ * @param histogram the read counts by ascending latency, without empty buckets
  */
 public record LatencyReport(
         Path directory,
@@ -39,18 +35,18 @@ public record LatencyReport(
         List<Bucket> histogram) {
     /** Why a probe ended. */
     public enum Ending {
-        /** It made all its reads. */
+        /** All requested reads were made. */
         COUNT,
-        /** Its time was over. */
+        /** The time limit was reached. */
         TIME,
-        /** It was cancelled. */
+        /** The caller cancelled the probe. */
         CANCELLED
     }
 
     /**
-     * Reads of about the same latency.
+     * One bucket of the latency histogram.
      *
-     * @param upToNs the longest of them took at most this; one less than a power of two
+     * @param upToNs the inclusive upper bound, one less than a power of two
      */
     public record Bucket(long upToNs, long readCount) {}
 }

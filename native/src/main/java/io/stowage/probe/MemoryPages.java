@@ -5,43 +5,46 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
 /**
- * Tells the kernel how to treat native memory. The answer is the number of bytes it agreed for, or its reason to refuse;
- * refusal changes nothing and the memory stays usable. Thread-safe.
+ * Applies {@code mlock} and {@code madvise} to native memory. Each method returns the segment's size in bytes, or the
+ * reason why the kernel refused; the memory stays usable either way. Thread-safe.
  */
 public final class MemoryPages {
     private MemoryPages() {}
 
-    /** Keeps memory from being swapped out ({@code mlock}): its bytes, or why the kernel refuses, mostly the memlock limit. */
+    /**
+     * Prevents memory from being swapped out ({@code mlock}). Returns its size in bytes, or the reason for failure,
+     * usually the memlock limit.
+     */
     public static Reading<Long> lock(final MemorySegment memory) {
         return ofNative(memory, MemoryAdvice::lock);
     }
 
     /**
-     * Asks for transparent huge pages ({@code madvise}); the kernel uses them when it finds some.
+     * Requests transparent huge pages ({@code madvise}), which the kernel uses when available.
      *
-     * @param memory native memory that begins at a page's start, at best at a huge page's
-     * @return its bytes, or why the kernel refuses
+     * @param memory page-aligned native memory, ideally aligned to a huge page
+     * @return its size in bytes, or the reason for failure
      */
     public static Reading<Long> adviseHugePages(final MemorySegment memory) {
         return ofNative(memory, MemoryAdvice::adviseHugePages);
     }
 
     /**
-     * Has the kernel read no page of a mapped file ahead of those that are asked for ({@code madvise}).
+     * Disables read-ahead for a mapped file ({@code madvise}).
      *
-     * @param memory native memory that begins at a page's start
-     * @return its bytes, or why the kernel refuses
+     * @param memory page-aligned native memory
+     * @return its size in bytes, or the reason for failure
      */
     public static Reading<Long> adviseRandomAccess(final MemorySegment memory) {
         return ofNative(memory, MemoryAdvice::adviseRandomAccess);
     }
 
     /**
-     * Brings pages into memory as a first write to each would ({@code madvise}, since Linux 5.14), so that whoever writes there
-     * later need not wait for them. No byte changes.
+     * Pre-faults pages for writing ({@code madvise}, since Linux 5.14), so that later writes do not wait for page
+     * faults. The contents are unchanged.
      *
-     * @param memory native memory that begins at a page's start, mapped for writing
-     * @return its bytes, or why the kernel refuses
+     * @param memory page-aligned, writable native memory
+     * @return its size in bytes, or the reason for failure
      */
     public static Reading<Long> populateForWrite(final MemorySegment memory) {
         return ofNative(memory, MemoryAdvice::populateForWrite);

@@ -6,16 +6,19 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.function.ToLongFunction;
 
-/** Asks procfs, or where there is none the JVM, for the machine's memory. Stateless, thread-safe. */
+/**
+ * Reads information about the machine's memory from procfs, or from the JVM on other platforms. Stateless and
+ * thread-safe.
+ */
 public final class MemoryProbe {
     private final KernelRoots roots;
 
-    /** A probe of one machine. */
+    /** Creates a probe that reads the kernel's files under {@code roots}. */
     public MemoryProbe(final KernelRoots roots) {
         this.roots = roots;
     }
 
-    /** All that is known of the memory: the report; without Linux only the sizes that the JVM knows. */
+    /** Returns a report on the memory. On platforms other than Linux, it has only the sizes that the JVM provides. */
     public MemoryReport probe() {
         final Path file = roots.proc().resolve("meminfo");
         final Reading<String> memInfo = ReadingSource.readingOf(() -> KernelText.contentOf(file));

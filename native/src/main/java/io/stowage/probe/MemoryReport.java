@@ -3,12 +3,12 @@ package io.stowage.probe;
 /**
  * The machine's memory.
  *
- * @param totalBytes all that the kernel manages
- * @param availableBytes what new programs could have without swapping
- * @param swapTotalBytes all swap space
- * @param hugePageBytes size of one reserved huge page
- * @param hugePageCount reserved huge pages
- * @param transparentHugePages the mode in force: always, madvise or never
+ * @param totalBytes the memory that the kernel manages
+ * @param availableBytes the memory available to new programs without swapping
+ * @param swapTotalBytes the total swap space
+ * @param hugePageBytes the size of one reserved huge page
+ * @param hugePageCount the number of reserved huge pages
+ * @param transparentHugePages the active mode: always, madvise or never
  */
 public record MemoryReport(
         Reading<Long> totalBytes,

@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
  *  (1)(2)(3)   (4)   (5)      (6)      (7)   (8) (9)   (10)         (11)
  * </pre>
  *
- * @param id (1) of the mount, {@code stx_mnt_id} of its files
+ * @param id (1) the mount ID, which is the {@code stx_mnt_id} of its files
  * @param deviceNumber (3) {@code major:minor}
- * @param root (4) which folder of the file system is mounted
- * @param mountPoint (5) where
+ * @param root (4) the directory of the file system that is mounted
+ * @param mountPoint (5)
  * @param type (9)
  * @param source (10)
- * @param readOnly whether (6), of this mount, or (11), of the whole file system, forbids writing
+ * @param readOnly whether the mount's options (6) or the file system's options (11) include "ro"
  */
 record MountEntry(
         long id, String deviceNumber, String root, String mountPoint, String type, String source, boolean readOnly) {
@@ -29,10 +29,10 @@ record MountEntry(
     private static final String READ_ONLY = "ro";
     private static final Pattern OCTAL = Pattern.compile("\\\\([01][0-7]{2})");
 
-    /** Reads a line: the entry; empty if the line is malformed. */
+    /** Parses a line. Returns empty if it is malformed. */
     static Optional<MountEntry> parse(final String line) {
         final List<String> fields = Arrays.asList(line.split(" ", -1));
-        // Optional fields (7) end at the separator; a mount point named "-" stands before them.
+        // The optional fields (7) end at the separator. Start after (6), because an earlier field may also be "-".
         int separator = OPTIONS_INDEX + 1;
         while (separator < fields.size() && !fields.get(separator).equals(SEPARATOR)) {
             separator++;

@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The mounts this process sees, and which of them are real file systems: each file system once, however often it is
- * mounted, without the kernel's own trees. Immutable.
+ * The mount table of this process. It groups the mounts by file system and can filter out pseudo file systems.
+ * Immutable.
  */
 final class MountTable {
     private static final String NO_DEVICE = "nodev";
     private static final String ROOT = "/";
 
-    // Where all of the file system shows and can be written is the place to use it.
+    // Prefer a mount that shows the whole file system, then a writable one, then the shortest path.
     private static final Comparator<MountEntry> MOST_USEFUL_FIRST = Comparator.comparing(
                     (MountEntry entry) -> !entry.root().equals(ROOT))
             .thenComparing(MountEntry::readOnly)
@@ -29,10 +29,10 @@ final class MountTable {
     private final Set<String> deviceTypes;
 
     /**
-     * From the kernel's texts.
+     * Parses the table.
      *
-     * @param mountInfo {@code /proc/self/mountinfo}
-     * @param fileSystems {@code /proc/filesystems}
+     * @param mountInfo the contents of {@code /proc/self/mountinfo}
+     * @param fileSystems the contents of {@code /proc/filesystems}
      */
     MountTable(final String mountInfo, final String fileSystems) {
         entries = mountInfo
@@ -48,7 +48,7 @@ final class MountTable {
     }
 
     /**
-     * Reads the table as it is now.
+     * Reads the current mount table.
      *
      * @throws IOException if procfs cannot be read
      */
@@ -58,7 +58,7 @@ final class MountTable {
                 KernelText.contentOf(procRoot.resolve("filesystems")));
     }
 
-    /** The real file systems: for each file system its mounts, the most useful first, in the table's order. */
+    /** Returns one list of mounts, most useful first, for each file system that has real storage, in table order. */
     List<List<MountEntry>> realFileSystems() {
         final Map<String, List<MountEntry>> byDevice = entries.stream()
                 .filter(this::isReal)
@@ -72,23 +72,23 @@ final class MountTable {
     private boolean isReal(final MountEntry entry) {
         return switch (kindOf(entry)) {
             case LOCAL, REMOTE -> true;
-            // A container's own root holds files; others are the roots of containers that run here.
+            // An overlay at / is this container's root. Other overlays are the roots of containers that run on this
+            // host.
             case LAYERED -> entry.mountPoint().equals(ROOT);
             case PSEUDO -> false;
         };
     }
 
-    /** What stands behind a mount. */
     FileSystemKind kindOf(final MountEntry entry) {
         return FileSystemKind.of(entry.type(), deviceTypes);
     }
 
     /**
-     * The mount of a path.
+     * Finds the mount that contains a path.
      *
-     * @param mountId the path's, if the kernel says it
-     * @param realPath the path without symbolic links, for kernels that do not
-     * @return the mount; empty if the table does not have it
+     * @param mountId the path's mount ID, if the kernel reports it
+     * @param realPath the path with symbolic links resolved, used if there is no mount ID
+     * @return the mount; empty if it is not in the table
      */
     Optional<MountEntry> mountOf(final OptionalLong mountId, final Path realPath) {
         if (mountId.isPresent()) {
@@ -96,7 +96,7 @@ final class MountTable {
                     .filter(entry -> entry.id() == mountId.getAsLong())
                     .findFirst();
         }
-        // The longest mount point wins, and of two at one place the later, which hides the earlier.
+        // The longest mount point wins. Of two mounts at the same point, the later one hides the earlier.
         return entries.stream()
                 .filter(entry -> realPath.startsWith(entry.mountPoint()))
                 .reduce((best, entry) ->

@@ -3,25 +3,23 @@ package io.stowage.probe;
 import java.util.List;
 
 /**
- * One network card, or a device of the kernel that behaves like one.
+ * One network interface, physical or virtual.
  *
- * @param name as in {@code eth0}
- * @param index the kernel's number, never given to another card while the system runs
- * @param kind {@link #HARDWARE}, {@link #LOOPBACK}, or the kernel's name of a device without hardware of its own, as in
- *     {@code bond}, {@code bridge}, {@code vlan}, {@code veth}
- * @param state whether it carries packets
- * @param mtuBytes the longest packet
+ * @param name the interface name, such as {@code eth0}
+ * @param index the kernel's interface index, which is not reused while the system runs
+ * @param kind {@link #HARDWARE}, {@link #LOOPBACK}, or the kernel's name for a virtual type, such as {@code bond},
+ *     {@code bridge}, {@code vlan} or {@code veth}
+ * @param state the operational state
  * @param macAddress as in {@code 02:fc:00:00:00:01}
- * @param addresses IPv4 and IPv6
- * @param master the bond or bridge that it belongs to
- * @param active whether its bond sends through it; of all modes that keep some members in reserve
- * @param members the cards that belong to this bond or bridge
- * @param lower the card that a device like a VLAN sends through
- * @param speedBitsPerSecond of the link; unknown without one, and to most virtual machines
- * @param fullDuplex whether it sends and receives at the same time
- * @param driver its name, as in {@code mlx5_core}
- * @param received what came in
- * @param sent what went out
+ * @param addresses its IPv4 and IPv6 addresses
+ * @param master the bond or bridge to which it belongs
+ * @param active whether it is an active member of its bond, as opposed to a backup
+ * @param members the interfaces that belong to this bond or bridge
+ * @param lower the underlying interface of a device such as a VLAN
+ * @param speedBitsPerSecond the link speed; unavailable without a link and on most virtual machines
+ * @param driver the driver's name, such as {@code mlx5_core}
+ * @param received the receive counters
+ * @param sent the transmit counters
  */
 public record NetworkCardReport(
         String name,
@@ -40,28 +38,28 @@ public record NetworkCardReport(
         Reading<String> driver,
         NetworkTraffic received,
         NetworkTraffic sent) {
-    /** The kind of a real card, or of one that a virtual machine takes for real. */
+    /** The kind of a physical card, or of one that a hypervisor presents as hardware. */
     public static final String HARDWARE = "hardware";
-    /** The kind of the card that leads back to this machine. */
+    /** The kind of the loopback interface. */
     public static final String LOOPBACK = "loopback";
 
-    /** Whether a card carries packets. */
+    /** The operational state of a network interface. */
     public enum State {
-        /** It does. */
+        /** Ready to carry packets. */
         UP,
-        /** It is switched on, but sees nothing at the other end: no cable, or a switch that is off. */
+        /** Enabled, but without carrier: for example, the cable is unplugged or the switch is off. */
         NO_LINK,
-        /** There is a link, but not ready yet, as during a login to the switch. */
+        /** Has carrier but is not operational yet, as during authentication with the switch. */
         NOT_READY,
-        /** It is switched off. */
+        /** Administratively down. */
         OFF
     }
 
     /**
-     * An address of a card.
+     * An IP address of an interface.
      *
-     * @param ip without its network
-     * @param prefixLength bits of the network
+     * @param ip the address, without the prefix length
+     * @param prefixLength the length of the network prefix, in bits
      */
     public record Address(String ip, int prefixLength) {}
 }

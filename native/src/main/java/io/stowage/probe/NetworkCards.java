@@ -11,20 +11,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The network cards of a machine at one moment, and how they belong together. Immutable.
+ * An immutable snapshot of a machine's network interfaces, with lookups by address and through bonds, bridges and
+ * VLANs.
  *
- * @param all by their numbers
+ * @param all the interfaces, sorted by index
  */
 public record NetworkCards(List<NetworkCardReport> all) {
-    /** Of an IPv6 address. */
+    /** The number of 16-bit groups in an IPv6 address. */
     private static final int GROUP_COUNT = 8;
 
-    /**
-     * The card that has an address.
-     *
-     * @param address IPv4 or IPv6
-     * @return the card, or that none has it
-     */
+    /** Finds the interface that has an IPv4 or IPv6 address. The reading is unavailable if none has it. */
     public Reading<NetworkCardReport> carrying(final InetAddress address) {
         final String ip = text(address);
         return all.stream()
@@ -36,10 +32,8 @@ public record NetworkCards(List<NetworkCardReport> all) {
     }
 
     /**
-     * The cards that do the work of a card: the members of a bond or bridge, the card under a VLAN. Errors of a cable
-     * are counted there.
-     *
-     * @return cards that have none below them; just the given one if that is true of it
+     * Returns the lowest-level interfaces beneath one, such as the members of a bond or bridge, or the parent of a
+     * VLAN. Cable errors are counted on these. Returns the given interface itself if there is none beneath it.
      */
     public List<NetworkCardReport> under(final NetworkCardReport card) {
         final Set<NetworkCardReport> seen = new LinkedHashSet<>();
@@ -62,10 +56,8 @@ public record NetworkCards(List<NetworkCardReport> all) {
     }
 
     /**
-     * An address as cards list it.
-     *
-     * @param address IPv4 or IPv6
-     * @return its usual text: without the card that Java adds to some, and the longest row of zeros as {@code ::}
+     * Formats an IP address canonically. For IPv6, drops the scope suffix and writes the longest run of zeros as
+     * {@code ::}.
      */
     static String text(final InetAddress address) {
         final String text = address.getHostAddress();

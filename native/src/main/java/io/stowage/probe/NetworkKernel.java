@@ -7,9 +7,9 @@ import io.stowage.probe.linux.NetworkLink;
 import java.io.IOException;
 import java.util.List;
 
-/** What the kernel answers about network cards: this machine's, or one whose answers were recorded. */
+/** The kernel's queries about network interfaces, abstracted so that tests can use recorded responses. */
 interface NetworkKernel {
-    /** This machine's. */
+    /** Queries this machine's kernel. */
     NetworkKernel LIVE = new NetworkKernel() {
         @Override
         public List<NetworkLink> links() throws IOException {
@@ -32,31 +32,23 @@ interface NetworkKernel {
         }
     };
 
-    /**
-     * All cards.
-     *
-     * @throws IOException with the reason why they cannot be listed
-     */
+    /** Lists all network interfaces. */
     List<NetworkLink> links() throws IOException;
 
-    /**
-     * The addresses of all cards.
-     *
-     * @throws IOException with the reason why they cannot be listed
-     */
+    /** Lists the addresses of all interfaces. */
     List<NetworkAddress> addresses() throws IOException;
 
     /**
-     * Speed and duplex.
+     * Returns an interface's speed and duplex mode.
      *
-     * @throws IOException with the reason why it does not
+     * @throws IOException if its driver does not report them
      */
     LinkSettings linkSettings(String card) throws IOException;
 
     /**
-     * The driver.
+     * Returns the name of an interface's driver.
      *
-     * @throws IOException with the reason why it has none
+     * @throws IOException if it is not available
      */
     String driver(String card) throws IOException;
 }

@@ -13,9 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the kernel for the network cards: rtnetlink for most, and their drivers for the speed of the link. Each answer
- * has a time limit, as a driver whose card hangs may never give one. Keep one probe for all rounds: it remembers who
- * still owes an answer. Sees the network namespace of the calling thread. Thread-safe.
+ * Lists the network interfaces in the calling thread's network namespace, using rtnetlink, and ethtool for driver and
+ * link speed. Calls have a timeout, because the driver of a hung card may never return. Reuse one instance, because it
+ * tracks outstanding calls. Thread-safe.
  */
 public final class NetworkProbe {
     private record Listing(List<NetworkLink> links, List<NetworkAddress> addresses) {}
@@ -29,34 +29,28 @@ public final class NetworkProbe {
     private final BoundedCalls calls = BoundedCalls.onNewThreads();
 
     /**
-     * A probe of this machine.
+     * Creates a probe of this machine.
      *
-     * @param answerLimitNs how long to wait for the list of cards, and for their drivers
+     * @param answerLimitNs the timeout for listing the interfaces, and again for querying their drivers
      */
     public NetworkProbe(final long answerLimitNs) {
         this(NetworkKernel.LIVE, answerLimitNs);
     }
 
-    /**
-     * A probe of any machine.
-     *
-     * @param answerLimitNs how long to wait for the list of cards, and for their drivers
-     */
+    /** Creates a probe that queries the given kernel interface, for tests. */
     NetworkProbe(final NetworkKernel kernel, final long answerLimitNs) {
         this.kernel = kernel;
         this.answerLimitNs = answerLimitNs;
     }
 
-    /** The network cards of this machine: the cards, or why they cannot be listed. */
+    /** Lists this machine's network interfaces. */
     public Reading<NetworkCards> cards() {
         return cards(new Deadline(Long.MAX_VALUE));
     }
 
     /**
-     * As {@link #cards()}, within a time for all of them.
-     *
-     * @param deadline after which no driver is asked any more
-     * @return the cards; those whose driver was not asked say so
+     * Like {@link #cards()}, but with an overall deadline. Values from drivers that have not responded by then are
+     * unavailable.
      */
     Reading<NetworkCards> cards(final Deadline deadline) {
         return calls.call(
@@ -85,7 +79,8 @@ public final class NetworkProbe {
                 .toList();
     }
 
-    // In one thread: a driver that hangs holds a lock of the kernel that the others need as well.
+    // Queries all drivers on one thread, because a hung driver holds a kernel lock that the others need too. Returns
+    // the placeholder for drivers that did not respond.
     private Driver askDrivers(
             final Collection<NetworkLink> links, final Map<Integer, Driver> answers, final Deadline deadline) {
         final String whySilent = calls.call("ethtool", deadline.limitNs(answerLimitNs), () -> {
@@ -163,7 +158,7 @@ public final class NetworkProbe {
     }
 
     private static Reading<Long> speed(final String card, final LinkSettings settings) {
-        // Without a link some drivers answer 0.
+        // Without a link, some drivers report 0.
         return settings.speedMbps() == LinkSettings.SPEED_UNKNOWN || settings.speedMbps() == 0
                 ? Reading.unavailable(card + ": its driver knows no speed")
                 : Reading.measured(Integer.toUnsignedLong(settings.speedMbps()) * BITS_PER_MEGABIT);

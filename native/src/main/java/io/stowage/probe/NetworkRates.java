@@ -1,32 +1,27 @@
 package io.stowage.probe;
 
-/**
- * What a network card received and sent a second, from two readings of its counters.
- *
- * @param received what came in
- * @param sent what went out
- */
+/** The receive and transmit rates of a network interface, computed from two readings of its counters. */
 public record NetworkRates(Rate received, Rate sent) {
-    /** The width of the counters of some cards; all others count in 64 bits, which never run out. */
+    /**
+     * The range of the 32-bit counters that some cards have. The 64-bit counters of all others do not wrap in practice.
+     */
     private static final long NARROW_COUNTER_VALUES = 1L << 32;
 
     private static final double NS_PER_SECOND = 1e9;
 
     /**
-     * One direction, each figure by the second.
+     * The rates in one direction, per second.
      *
-     * @param bytes  of all packets
-     * @param errors broken ones, as a bad cable or plug causes them
-     * @param drops  those for which there was no room, in the card or in the kernel
+     * @param errors corrupt packets, as from a bad cable or connector
+     * @param drops packets dropped for lack of buffer space in the card or the kernel
      */
     public record Rate(double bytes, double packets, double errors, double drops) {}
 
     /**
-     * Compares two readings. Of a card that began to count anew in between, the rates are those of what it has counted
-     * since, so no less than that was there.
+     * Computes the rates between two readings of one interface. If its counters were reset in between, only traffic
+     * since the reset counts, so the rates are a lower bound.
      *
-     * @param later the second one of the same card
-     * @return the rates, or that they are of different cards
+     * @return the rates; unavailable if the readings are of different interfaces or no time has elapsed
      */
     public static Reading<NetworkRates> between(
             final NetworkCardReport earlier, final NetworkCardReport later, final long elapsedNs) {
@@ -42,7 +37,7 @@ public record NetworkRates(Rate received, Rate sent) {
     }
 
     private static Rate rate(final NetworkTraffic earlier, final NetworkTraffic later, final double seconds) {
-        // Counters start again all at once, and run out one by one.
+        // A reset lowers all counters at once, whereas they wrap one at a time.
         final boolean anew = later.bytes() < earlier.bytes() && later.packets() < earlier.packets();
         // Two counters of 32 bits can also wrap together, and old errors must not count again then.
         final boolean isSurelyReset =

@@ -3,11 +3,10 @@ package io.stowage.probe;
 import io.stowage.probe.linux.NetworkLink;
 
 /**
- * What a network card counted in one direction since it is there.
+ * The cumulative counters of a network interface in one direction.
  *
- * @param bytes  of all packets
- * @param errors broken ones, as a bad cable or plug causes them
- * @param drops  those for which there was no room, in the card or in the kernel
+ * @param errors corrupt packets, as from a bad cable or connector
+ * @param drops packets dropped for lack of buffer space in the card or the kernel
  */
 public record NetworkTraffic(long bytes, long packets, long errors, long drops) {
     static NetworkTraffic of(final NetworkLink.Counters counters) {

@@ -11,11 +11,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks for all that is known of this machine. Returns within its time limit whatever hangs, writes nothing, and throws
- * nothing: what could not be measured says why. Interrupting the calling thread cancels what it still waits for.
+ * Collects a hardware inventory of this machine. It returns within its time limit even if a device hangs, writes
+ * nothing, and throws no exceptions: a value that cannot be read carries the reason. Interrupting the calling thread
+ * cancels the remaining waits.
  *
- * <p>Keep one probe for all rounds: it remembers which disks and servers still owe an answer and does not ask them
- * again, so that its threads never pile up. Thread-safe.
+ * <p>Reuse one instance: it does not query disks and file servers that still have a call outstanding, so its threads do
+ * not accumulate. Thread-safe.
  */
 public final class NodeProbe {
     private final CpuProbe cpus;
@@ -77,27 +78,27 @@ public final class NodeProbe {
                 .toList();
     }
 
-    /** The probe of the file systems alone: the one that {@link #probe} uses. */
+    /** Returns the file system probe that {@link #probe} uses. */
     public FileSystemProbe fileSystems() {
         return fileSystems;
     }
 
-    /** The probe of the block devices alone: the one that {@link #probe} uses. */
+    /** Returns the block device probe that {@link #probe} uses. */
     public BlockDeviceProbe blockDevices() {
         return blockDevices;
     }
 
-    /** The probe of the network cards alone: the one that {@link #probe} uses. */
+    /** Returns the network probe that {@link #probe} uses. */
     public NetworkProbe network() {
         return network;
     }
 
-    /** The probe of the processors alone: the one that {@link #probe} uses. */
+    /** Returns the CPU probe that {@link #probe} uses. */
     public CpuProbe cpus() {
         return cpus;
     }
 
-    // Elsewhere than on Linux the name comes from the resolver, which may wait for the network.
+    // On platforms other than Linux the name comes from the resolver, which may block on the network.
     private Reading<String> hostName(final Reading<Uname> uname, final Deadline deadline) {
         if (Platform.current().isSupported()) {
             return uname.map(Uname::hostName);
@@ -116,13 +117,13 @@ public final class NodeProbe {
         return System.getProperty(name, "unknown");
     }
 
-    /** Where to look and how long to wait. Fluent; not thread-safe. */
+    /** A builder for the probe's kernel paths and timeouts. Not thread-safe. */
     public static final class Context {
         /** Default time to wait for each file system, device and network card: 1 s. */
         public static final long ANSWER_LIMIT_NS_DEFAULT = TimeUnit.SECONDS.toNanos(1);
         /** Default time for the whole probe: 5 s. */
         public static final long TOTAL_LIMIT_NS_DEFAULT = TimeUnit.SECONDS.toNanos(5);
-        /** Longest time allowed for either: 10 min. */
+        /** The maximum value of both timeouts: 10 min. */
         public static final long LIMIT_NS_MAX = TimeUnit.MINUTES.toNanos(10);
 
         private KernelRoots roots = KernelRoots.live();
@@ -130,19 +131,19 @@ public final class NodeProbe {
         private long totalLimitNs = TOTAL_LIMIT_NS_DEFAULT;
         private boolean concluded;
 
-        /** With all defaults: this machine. */
+        /** Creates a context for this machine, with the default timeouts. */
         public Context() {}
 
-        /** Where the kernel's trees are. */
+        /** Sets the locations of procfs, sysfs and the device nodes. */
         public Context roots(final KernelRoots value) {
             roots = value;
             return this;
         }
 
         /**
-         * How long to wait for each file system, device and network card.
+         * Sets the timeout for each file system, device and network card.
          *
-         * @param ns nanoseconds from 1 to {@link #LIMIT_NS_MAX}
+         * @param ns from 1 to {@link #LIMIT_NS_MAX}
          */
         public Context answerLimitNs(final long ns) {
             answerLimitNs = ns;
@@ -150,9 +151,9 @@ public final class NodeProbe {
         }
 
         /**
-         * How long to wait for all of them together.
+         * Sets the timeout for the whole probe.
          *
-         * @param ns nanoseconds from 1 to {@link #LIMIT_NS_MAX}
+         * @param ns from 1 to {@link #LIMIT_NS_MAX}
          */
         public Context totalLimitNs(final long ns) {
             totalLimitNs = ns;
@@ -160,10 +161,10 @@ public final class NodeProbe {
         }
 
         /**
-         * Checks the limits and makes the probe; the context cannot make another.
+         * Validates the timeouts and creates the probe.
          *
-         * @throws IllegalArgumentException if a limit is out of bounds
-         * @throws IllegalStateException if called twice
+         * @throws IllegalArgumentException if a timeout is out of range
+         * @throws IllegalStateException if this context has already created a probe
          */
         public NodeProbe conclude() {
             if (concluded) {

@@ -5,18 +5,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a machine is made of, as measured at one moment.
+ * The hardware inventory of a machine at one moment.
  *
- * @param hostName        the host's name
- * @param operatingSystem as in "Linux"
- * @param kernel          the kernel's release
- * @param architecture    the processor's family, as in "x86_64"
- * @param fileSystems     the mounted real file systems
- * @param blockDevices    the block devices
- * @param networkCards    the network cards
- * @param disksBehind     the names of the real disks behind each mount point, and behind each block device's node
- * @param disks           the health of each real disk
- * @param elapsedNs       how long the probe took
+ * @param operatingSystem such as "Linux"
+ * @param kernel the kernel release
+ * @param architecture the processor architecture, such as "x86_64"
+ * @param fileSystems the mounted file systems, without pseudo file systems
+ * @param disksBehind the names of the physical disks behind each mount point and each block device node
+ * @param disks the health of each physical disk
+ * @param elapsedNs how long the probe took
  */
 public record NodeReport(
         Reading<String> hostName,

@@ -40,7 +40,8 @@ final class NvmeHealth {
         final int kelvin = log.u16(TEMPERATURE_OFFSET);
         final int spare = log.u8(SPARE_OFFSET);
         final int threshold = log.u8(THRESHOLD_OFFSET);
-        // Virtual drives and targets of NVMe over Fabrics leave both at 0; that is not a spare that is used up.
+        // Virtual drives and NVMe over Fabrics targets leave both at 0, which does not mean that the spare is
+        // exhausted.
         final boolean hasSpare = spare != 0 || threshold != 0 || (warnings & DiskHealthReport.SPARE_LOW) != 0;
         final Reading<Integer> noSpare = Reading.unavailable(name + " does not report its spare");
         final int failures = warnings & ~DiskHealthReport.TEMPERATURE;

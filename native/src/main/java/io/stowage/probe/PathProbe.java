@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures the paths to other nodes: how many packets get lost, and how long the others take there and back. Each peer
- * has an {@link EchoResponder} and gets a small packet now and then, one peer after the other.
+ * Measures packet loss and round-trip time to other nodes. It periodically sends a small UDP packet to each peer's
+ * {@link EchoResponder}, in round-robin order.
  *
  * <pre>{@code
  * PathProbe probe = new PathProbe.Context().localAddress(dataAddress).conclude();
@@ -23,9 +23,9 @@ import java.util.concurrent.TimeUnit;
  * probe.reports().forEach(...);
  * }</pre>
  *
- * <p>Has no thread: whoever polls it drives it, and a poll never waits. Answers are read at a poll, so a round trip has
- * the pauses between the polls of both ends in it. A caller that was held up takes no packet for lost whose answer
- * waited meanwhile. Not thread-safe.
+ * <p>It has no thread: the caller polls it, and a poll never blocks. Round-trip times therefore include the polling
+ * delays at both ends. If the caller stalls, packets whose replies are waiting unread do not count as lost. Not
+ * thread-safe.
  */
 public final class PathProbe implements AutoCloseable {
     private static final int ANSWERS_PER_POLL_MAX = 256;
@@ -39,7 +39,7 @@ public final class PathProbe implements AutoCloseable {
     private List<PathWindow> turns = List.of();
     private int nextTurn;
     private long nextSendNs;
-    /** The time of the last poll that left no answer unread. */
+    /** The time of the last poll that drained the socket. */
     private long readNs;
 
     private PathProbe(final Context context) throws IOException {
@@ -50,10 +50,10 @@ public final class PathProbe implements AutoCloseable {
     }
 
     /**
-     * Sets whom to ask. Who was asked before keeps what is known of its path.
+     * Sets the peers to probe. Peers that remain in the list keep their history.
      *
-     * @param peers addresses of their responders, with an IP address each
-     * @throws IllegalArgumentException if one is a name without an IP address
+     * @param peers the resolved addresses of their responders
+     * @throws IllegalArgumentException if an address is unresolved
      */
     public void peers(final List<InetSocketAddress> peers) {
         final Map<InetSocketAddress, PathWindow> next = new LinkedHashMap<>();
@@ -69,16 +69,16 @@ public final class PathProbe implements AutoCloseable {
     }
 
     /**
-     * Reads the answers that have come, and sends the packets that are due.
+     * Reads pending replies, and sends the packets that are due.
      *
-     * @param nowNs the time, of a clock that never jumps
-     * @return packets read and sent; 0 if there is nothing to do
+     * @param nowNs the time of a monotonic clock
+     * @return the number of packets read and sent
      */
     public int poll(final long nowNs) {
         return receive(nowNs) + send(nowNs);
     }
 
-    /** What is known of each path. */
+    /** Returns the recent loss and round-trip time for each peer. */
     public List<PathReport> reports() {
         return turns.stream()
                 .map(window -> window.report(readNs, answerLimitNs))
@@ -106,7 +106,7 @@ public final class PathProbe implements AutoCloseable {
             return 0;
         }
         if (Math.abs(nowNs - nextSendNs) > intervalNs) {
-            // The first packet, or the caller was held up: what was missed is not made up for.
+            // This is the first packet, or the caller stalled. Missed packets are not sent late.
             nextSendNs = nowNs;
         }
         int packetCount = 0;
@@ -139,17 +139,17 @@ public final class PathProbe implements AutoCloseable {
         channel.close();
     }
 
-    /** How to ask. Fluent; not thread-safe. */
+    /** A builder for the probe's local address and timing. Not thread-safe. */
     public static final class Context {
         /** Default time between two packets to the same peer: 500 ms. */
         public static final long INTERVAL_NS_DEFAULT = TimeUnit.MILLISECONDS.toNanos(500);
         /** Default time after which a packet without an answer counts as lost: 1 s. */
         public static final long ANSWER_LIMIT_NS_DEFAULT = TimeUnit.SECONDS.toNanos(1);
-        /** Default number of packets that a report looks back on, for each peer: 100. */
+        /** Default number of recent packets that a peer's report covers: 100. */
         public static final int WINDOW_COUNT_DEFAULT = 100;
         /** Least time allowed between two packets to the same peer: 10 ms. */
         public static final long INTERVAL_NS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
-        /** Longest time allowed for either: 10 min. */
+        /** The maximum interval and reply timeout: 10 min. */
         public static final long LIMIT_NS_MAX = TimeUnit.MINUTES.toNanos(10);
         /** Largest window allowed. */
         public static final int WINDOW_COUNT_MAX = 10_000;
@@ -159,13 +159,13 @@ public final class PathProbe implements AutoCloseable {
         private long answerLimitNs = ANSWER_LIMIT_NS_DEFAULT;
         private int windowCount = WINDOW_COUNT_DEFAULT;
 
-        /** With all defaults. */
+        /** Creates a context with default values. */
         public Context() {}
 
         /**
-         * Where the packets leave from, which decides on the network card.
+         * Sets the source address of the packets, which selects the network interface.
          *
-         * @param value an address of this machine; port 0 for any free one
+         * @param value a local address; port 0 for any free port
          */
         public Context localAddress(final InetSocketAddress value) {
             localAddress = value;
@@ -173,9 +173,9 @@ public final class PathProbe implements AutoCloseable {
         }
 
         /**
-         * How often each peer is asked.
+         * Sets the interval between two packets to the same peer.
          *
-         * @param ns nanoseconds between two packets to the same peer, from {@link #INTERVAL_NS_MIN} to {@link #LIMIT_NS_MAX}
+         * @param ns from {@link #INTERVAL_NS_MIN} to {@link #LIMIT_NS_MAX}
          */
         public Context intervalNs(final long ns) {
             intervalNs = ns;
@@ -183,9 +183,9 @@ public final class PathProbe implements AutoCloseable {
         }
 
         /**
-         * When a packet without an answer counts as lost.
+         * Sets the time after which a packet without a reply counts as lost.
          *
-         * @param ns nanoseconds from 1 to {@link #LIMIT_NS_MAX}
+         * @param ns from 1 to {@link #LIMIT_NS_MAX}
          */
         public Context answerLimitNs(final long ns) {
             answerLimitNs = ns;
@@ -193,7 +193,7 @@ public final class PathProbe implements AutoCloseable {
         }
 
         /**
-         * How many packets to each peer a report looks back on.
+         * Sets the number of recent packets that a peer's report covers.
          *
          * @param count from 1 to {@link #WINDOW_COUNT_MAX}
          */
@@ -203,10 +203,10 @@ public final class PathProbe implements AutoCloseable {
         }
 
         /**
-         * Checks the bounds and opens the socket.
+         * Validates the parameters, opens the socket and creates the probe.
          *
-         * @throws IOException if the local address is taken, or none of this machine
-         * @throws IllegalArgumentException if something is out of bounds
+         * @throws IOException if the local address is in use or not local
+         * @throws IllegalArgumentException if a parameter is out of range
          */
         public PathProbe conclude() throws IOException {
             check("intervalNs", intervalNs, INTERVAL_NS_MIN, LIMIT_NS_MAX);

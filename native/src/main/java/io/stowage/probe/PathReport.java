@@ -3,12 +3,12 @@ package io.stowage.probe;
 import java.net.InetSocketAddress;
 
 /**
- * How the path to another node was of late.
+ * The recent quality of the network path to another node.
  *
  * @param peer the other node
- * @param packetCount packets that tell: answered, or sent so long ago that no answer will come
- * @param lossPerMille how many of a thousand packets got no answer
- * @param medianNs half of the answers took no longer, there and back
+ * @param packetCount the packets with a known outcome: answered or timed out
+ * @param lossPerMille the lost packets per thousand
+ * @param medianNs the median round-trip time
  */
 public record PathReport(
         InetSocketAddress peer, int packetCount, Reading<Integer> lossPerMille, Reading<Long> medianNs) {}

@@ -3,38 +3,39 @@ package io.stowage.probe;
 import java.net.InetSocketAddress;
 import java.util.stream.LongStream;
 
-/** The newest packets to one peer, and what became of them. */
+/** A sliding window of the latest packets to one peer, with their send and round-trip times. */
 final class PathWindow {
     private static final long NO_ANSWER = -1;
     private static final int PER_MILLE = 1_000;
-    /** Whoever leaves so many packets in a row without an answer was away, as for a restart: that is no fault of the path. */
+    /**
+     * If a peer replies after missing this many packets in a row, it is assumed to have been down, as for a restart.
+     * Those losses do not count against the path.
+     */
     private static final int AWAY_COUNT = 4;
 
     private final InetSocketAddress peer;
     private final long[] sentNs;
     private final long[] roundTripNs;
     private long nextSequence;
-    /** What was sent before was sent while the peer was away. */
+    /** The first packet that counts in reports. Earlier ones were sent before the end of the peer's last outage. */
     private long firstSequence;
 
-    /** An empty window. */
     PathWindow(final InetSocketAddress peer, final int packetCount) {
         this.peer = peer;
         sentNs = new long[packetCount];
         roundTripNs = new long[packetCount];
     }
 
-    /** The other node. */
     InetSocketAddress peer() {
         return peer;
     }
 
-    /** The number of the packet to be sent next: one more than of the packet before. */
+    /** Returns the sequence number of the next packet to send. */
     long nextSequence() {
         return nextSequence;
     }
 
-    /** Remembers the next packet in place of the oldest. */
+    /** Records that the next packet was sent, evicting the oldest. */
     void onSent(final long nowNs) {
         final int index = index(nextSequence);
         sentNs[index] = nowNs;
@@ -43,10 +44,10 @@ final class PathWindow {
     }
 
     /**
-     * Remembers the first answer to a packet that is still in the window. Also a late one: the path is slow then, but
-     * loses nothing.
+     * Records the first reply to a packet that is still in the window. A late reply counts too, because the path is
+     * then slow and not lossy.
      *
-     * @param packetSentNs when it was sent, as the answer says
+     * @param packetSentNs the send time echoed in the reply
      */
     void onAnswer(final long sequence, final long packetSentNs, final long nowNs) {
         final int index = index(sequence);
@@ -73,9 +74,9 @@ final class PathWindow {
     }
 
     /**
-     * Sums it up.
+     * Computes the loss and median round-trip time as of {@code readNs}.
      *
-     * @param answerLimitNs how long an answer may take before its packet counts as lost
+     * @param answerLimitNs the time after which a packet without a reply counts as lost
      */
     PathReport report(final long readNs, final long answerLimitNs) {
         final long oldest = Math.max(firstSequence, nextSequence - sentNs.length);

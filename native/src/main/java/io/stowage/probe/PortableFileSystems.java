@@ -8,11 +8,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** File systems as far as the JVM knows them on any system: sizes and types, but not what stands behind them. */
+/**
+ * Reads file system information through the JVM, for platforms other than Linux. It provides sizes and types, but not
+ * the backing devices.
+ */
 final class PortableFileSystems {
     private PortableFileSystems() {}
 
-    /** The file systems of the JVM's roots ({@code /}, or the drives): one for each root that can be read. */
+    /** Returns the file system of each readable root directory ({@code /}, or each drive). */
     static List<FileSystemReport> mounted() {
         final List<FileSystemReport> reports = new ArrayList<>();
         for (final Path root : FileSystems.getDefault().getRootDirectories()) {
@@ -23,11 +26,10 @@ final class PortableFileSystems {
     }
 
     /**
-     * The file system of a path.
+     * Returns the file system that holds a path. Its kind cannot be determined, and is always
+     * {@link FileSystemKind#LOCAL}.
      *
-     * @param path any file or directory that is there
-     * @return its file system; the kind is {@link FileSystemKind#LOCAL} for want of better knowledge
-     * @throws IOException if the path is not there
+     * @throws IOException if the path does not exist
      */
     static FileSystemReport of(final Path path) throws IOException {
         final Path realPath = path.toRealPath();
@@ -53,7 +55,7 @@ final class PortableFileSystems {
                         0)));
     }
 
-    // The JVM turns what is beyond a long negative.
+    // The JVM returns a negative value for a size that overflows a long.
     private static long saturated(final long bytes) {
         return bytes < 0 ? Long.MAX_VALUE : bytes;
     }

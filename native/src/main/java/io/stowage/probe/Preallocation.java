@@ -5,17 +5,17 @@ import io.stowage.probe.linux.OpenFile;
 import io.stowage.probe.linux.OpenFlags;
 import java.nio.file.Path;
 
-/** Space for a file before its data, so that writing cannot run out of it. May block for as long as the disk does. */
+/** Preallocates disk blocks for a file, so that later writes cannot run out of space. Calls have no timeout. */
 public final class Preallocation {
     private Preallocation() {}
 
     /**
-     * Allocates blocks for the first bytes of a file and makes it at least that long; data that is there stays, what is
-     * new reads as zero.
+     * Allocates blocks for the first {@code lengthBytes} of a file, extending it if necessary. Existing data is kept,
+     * and new ranges read as zero.
      *
-     * @param file a regular file that is there and may be written
-     * @param lengthBytes how many, more than 0
-     * @return the bytes, or why the file system refuses; then the file is as it was
+     * @param file an existing, writable regular file
+     * @param lengthBytes more than 0
+     * @return {@code lengthBytes}, or the reason for failure, in which case the existing data is unchanged
      */
     public static Reading<Long> extend(final Path file, final long lengthBytes) {
         if (lengthBytes <= 0) {

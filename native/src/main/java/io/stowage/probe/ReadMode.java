@@ -3,18 +3,18 @@ package io.stowage.probe;
 /** How a latency probe read its file. */
 public sealed interface ReadMode {
     /**
-     * Past the page cache: the latency is the device's.
+     * Direct I/O, which bypasses the page cache and so measures the device.
      *
-     * @param memoryAlignmentBytes of the buffer
-     * @param offsetAlignmentBytes of offset and length
-     * @param assumed whether the kernel did not say and both were assumed
+     * @param memoryAlignmentBytes the required alignment of buffers
+     * @param offsetAlignmentBytes the required alignment of offsets and lengths
+     * @param assumed whether both are defaults, because the kernel reported none
      */
     record Direct(int memoryAlignmentBytes, int offsetAlignmentBytes, boolean assumed) implements ReadMode {}
 
     /**
-     * Through the page cache: the latency is mostly that of memory, not the device's.
+     * I/O through the page cache, which mostly measures memory and not the device.
      *
-     * @param reason why direct reading was refused
+     * @param reason why direct I/O was unavailable
      */
     record Buffered(String reason) implements ReadMode {}
 }

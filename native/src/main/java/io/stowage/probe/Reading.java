@@ -3,34 +3,30 @@ package io.stowage.probe;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What a probe found: a value, or why there is none. Immutable. */
+/** The result of a probe: a value, or the reason why it is unavailable. Immutable. */
 public sealed interface Reading<T> {
-    /**
-     * A value that was read from this machine.
-     *
-     * @param value what was read
-     */
+    /** A successful reading, with its value. */
     record Measured<T>(T value) implements Reading<T> {}
 
     /**
-     * No value.
+     * A failed reading.
      *
-     * @param reason one line for people: what was tried, what refused it and, where known, what to do
-     * @param <T> the type it would have had
+     * @param reason one human-readable line: the operation, the error and, if known, a remedy
+     * @param <T> the type of the missing value
      */
     record Unavailable<T>(String reason) implements Reading<T> {}
 
-    /** A reading with a value. */
+    /** Returns a reading with a value. */
     static <T> Reading<T> measured(final T value) {
         return new Measured<>(value);
     }
 
-    /** A reading without a value. */
+    /** Returns a reading that is unavailable for the given reason. */
     static <T> Reading<T> unavailable(final String reason) {
         return new Unavailable<>(reason);
     }
 
-    /** The value, if there is one: empty if the reading is {@link Unavailable}. */
+    /** Returns the value, or empty if the reading is {@link Unavailable}. */
     default Optional<T> toOptional() {
         return switch (this) {
             case Measured<T>(T value) -> Optional.of(value);
@@ -38,7 +34,7 @@ public sealed interface Reading<T> {
         };
     }
 
-    /** The reason why there is no value: empty if the reading is {@link Measured}. */
+    /** Returns the reason why there is no value, or empty if the reading is {@link Measured}. */
     default Optional<String> whyUnavailable() {
         return switch (this) {
             case Measured<T> measured -> Optional.empty();
@@ -46,26 +42,24 @@ public sealed interface Reading<T> {
         };
     }
 
-    /** The value or another one. */
+    /** Returns the value, or {@code other} if it is unavailable. */
     default T orElse(final T other) {
         return toOptional().orElse(other);
     }
 
-    /** This reading if it has a value, else another one. */
+    /** Returns this reading if it has a value, or else {@code other}. */
     default Reading<T> or(final Reading<T> other) {
         return this instanceof Measured ? this : other;
     }
 
-    /** A reading of something derived from this one's value: a reading with the other value, or with this one's reason. */
+    /** Transforms the value, if there is one. An unavailable reading keeps its reason. */
     default <R> Reading<R> map(final Function<? super T, ? extends R> mapping) {
         return flatMap(value -> measured(mapping.apply(value)));
     }
 
     /**
-     * A reading that depends on this one's value and may itself fail.
-     *
-     * @param mapping from the value to the other reading
-     * @return the other reading, or one with this one's reason
+     * Transforms the value, if there is one, with a function that may itself fail. An unavailable reading keeps its
+     * reason.
      */
     default <R> Reading<R> flatMap(final Function<? super T, Reading<R>> mapping) {
         return switch (this) {

@@ -7,17 +7,17 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
-/** Something that measures and may fail; the bridge from exceptions to {@link Reading}s. */
+/** A measurement that may throw an {@link IOException}, which can be converted to an unavailable {@link Reading}. */
 @FunctionalInterface
 interface ReadingSource<T> {
     /**
-     * Measures.
+     * Returns the measured value.
      *
-     * @throws IOException with the reason why there is none
+     * @throws IOException with the reason why it is unavailable
      */
     T read() throws IOException;
 
-    /** Measures, with failures as readings. */
+    /** Runs a measurement, converting an {@link IOException} to an unavailable reading. */
     static <T> Reading<T> readingOf(final ReadingSource<T> source) {
         try {
             return Reading.measured(source.read());
@@ -26,7 +26,7 @@ interface ReadingSource<T> {
         }
     }
 
-    /** One line for an exception; the JDK's own often hold nothing but a path. */
+    /** Describes an exception in one line. The JDK's own messages often contain only a path. */
     static String reasonOf(final IOException failure) {
         return switch (failure) {
             case UnsupportedSystemException e -> String.valueOf(e.getMessage());

@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A block device's folder in sysfs; see {@code Documentation/ABI/stable/sysfs-block}. Immutable; the files are read at
- * each call.
+ * Reads a block device's attributes from its sysfs directory; see {@code Documentation/ABI/stable/sysfs-block}.
+ * Immutable; nothing is cached.
  */
 final class SysfsBlockDevice {
-    /** The unit of the file {@code size}, whatever the device's blocks are. */
+    /** The unit of the sysfs file {@code size}, regardless of the device's block size. */
     private static final long SECTOR_BYTES = 512;
 
     private static final String SERIAL = "serial";
@@ -20,9 +20,9 @@ final class SysfsBlockDevice {
     private final String name;
 
     /**
-     * For one device.
+     * Creates a reader for one device.
      *
-     * @param folder the device's, as in {@code /sys/block/sda}
+     * @param folder the device's directory, such as {@code /sys/block/sda}
      */
     SysfsBlockDevice(final KernelRoots roots, final Path folder) {
         this.roots = roots;
@@ -31,26 +31,25 @@ final class SysfsBlockDevice {
         name = String.valueOf(folder.getFileName());
     }
 
-    /** The device's node: its path; the kernel writes a name's slash as {@code !}. */
+    /** Returns the path of the device node. In sysfs, a slash in the name is written as {@code !}. */
     Path node() {
         return roots.dev().resolve(name.replace('!', '/'));
     }
 
     /**
-     * Whether it is a virtual device with nothing in it.
-     *
-     * @return true for a loop device without a file and the like; an empty drive is a fact worth showing
+     * Returns whether this is a virtual device of size 0, such as an unattached loop device. An empty physical drive
+     * returns false, because it should still be listed.
      */
     boolean isEmpty() {
         return isVirtual() && sizeBytes().orElse(1L) == 0;
     }
 
-    /** Whether it is one of the paths to an NVMe drive, which has no node and is used through the drive's. */
+    /** Returns whether this is one path of a multipath NVMe drive, which has no device node of its own. */
     boolean isHidden() {
         return KernelText.flag(folder.resolve("hidden")).orElse(false);
     }
 
-    /** All that sysfs says, with the device's own answers. */
+    /** Builds a report from the sysfs attributes and the given ioctl results. */
     BlockDeviceReport report(final Reading<Geometry> geometry) {
         return new BlockDeviceReport(
                 name,
@@ -86,7 +85,7 @@ final class SysfsBlockDevice {
                         : Reading.measured(bytes.intValue()));
     }
 
-    // Not all below devices/virtual: an NVMe drive that may have several paths stands there too.
+    // Checks devices/virtual/block only, because multipath NVMe drives are under devices/virtual too.
     private boolean isVirtual() {
         return realFolder()
                 .map(path -> path.startsWith(realSysRoot().resolve("devices/virtual/block")))
@@ -101,7 +100,7 @@ final class SysfsBlockDevice {
         try {
             return roots.sys().toRealPath();
         } catch (final IOException e) {
-            // A tree that is gone in the middle of a probe: its files' readings say so.
+            // sysfs disappeared during the probe. The individual readings will report that.
             return roots.sys().toAbsolutePath();
         }
     }

@@ -2,11 +2,11 @@ package io.stowage.probe;
 
 import java.nio.file.Path;
 
-/** Files of sysfs that list choices and put the one in force in brackets: {@code none [mq-deadline] kyber}. */
+/** Parses sysfs files that list options with the active one in brackets: {@code none [mq-deadline] kyber}. */
 final class SysfsChoice {
     private SysfsChoice() {}
 
-    /** The choice in force: what is in brackets, or the only word there, or why there is neither. */
+    /** Returns the active option: the one in brackets, or the file's only word. */
     static Reading<String> of(final Path file) {
         return KernelText.text(file).flatMap(text -> {
             final int open = text.indexOf('[');

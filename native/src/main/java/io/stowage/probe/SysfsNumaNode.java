@@ -3,11 +3,14 @@ package io.stowage.probe;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Finds the memory node of a device in sysfs. */
+/** Finds the NUMA node of a device in sysfs. */
 final class SysfsNumaNode {
     private SysfsNumaNode() {}
 
-    /** The node belongs to the controller or the bus above the device, and which of them says it differs by driver. */
+    /**
+     * Returns the NUMA node from the device's directory or its nearest ancestor that has one. Depending on the driver,
+     * the controller or the bus reports it.
+     */
     static Reading<Integer> of(final KernelRoots roots, final Path folder) {
         return ReadingSource.readingOf(folder::toRealPath).flatMap(start -> {
             final Path top = ReadingSource.readingOf(roots.sys()::toRealPath).orElse(roots.sys());

@@ -11,9 +11,12 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads the first block of an existing file past the page cache. Unlike the JDK's calls, it can tell a disk's errors from other failures. */
+/**
+ * Times a direct read of the first block of an existing file. Unlike the JDK's calls, it can distinguish disk errors
+ * from other failures.
+ */
 public final class TimedRead {
-    /** What every file system accepts for direct reads. */
+    /** A size and alignment that every file system accepts for direct reads. */
     private static final int BLOCK_BYTES = 64 << 10;
 
     private static final List<Errno> OF_THE_DISK = List.of(
@@ -30,10 +33,10 @@ public final class TimedRead {
     private TimedRead() {}
 
     /**
-     * Reads once, and leaves nothing open.
+     * Opens the file, reads its first block and closes it.
      *
-     * @return how long the read took, nanoseconds
-     * @throws IOException if the file cannot be opened or read directly
+     * @return the duration of the read, in nanoseconds
+     * @throws IOException if the file cannot be opened or read with direct I/O
      */
     public static long nanosOf(final Path file) throws IOException {
         try (Arena arena = Arena.ofConfined();
@@ -46,7 +49,10 @@ public final class TimedRead {
         }
     }
 
-    /** Whether a failure of {@link #nanosOf} is one of the disk or the path to it, unlike a missing file, right or feature. */
+    /**
+     * Returns whether a failure of {@link #nanosOf} indicates a fault of the disk or its connection, as opposed to a
+     * missing file, permission or feature.
+     */
     public static boolean isIoError(final IOException failure) {
         return failure instanceof SystemCallException call
                 && OF_THE_DISK.stream().anyMatch(call::is);

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the kernel's settings that bear on latency. Changes none of them. Stateless, thread-safe. */
+/** Reads the kernel settings that affect latency, without changing them. Stateless and thread-safe. */
 public final class TuningProbe {
     private final KernelRoots roots;
 
@@ -20,17 +20,20 @@ public final class TuningProbe {
      */
     public record IdleState(String name, long exitLatencyUs) {}
 
-    /** A probe of one machine. */
+    /** Creates a probe that reads the kernel's files under {@code roots}. */
     public TuningProbe(final KernelRoots roots) {
         this.roots = roots;
     }
 
-    /** What sets the clock rate of a CPU, as in {@code powersave}. Most virtual machines have none. */
+    /** Returns a CPU's frequency governor, such as {@code powersave}. Most virtual machines have none. */
     public Reading<String> governor(final int cpu) {
         return KernelText.text(folderOf(cpu).resolve("cpufreq/scaling_governor"));
     }
 
-    /** The idle states that a CPU may enter: not those that are disabled, or slower than a limit that somebody has set. */
+    /**
+     * Returns the idle states that a CPU may enter, omitting those that are disabled or exceed a configured latency
+     * limit.
+     */
     public Reading<List<IdleState>> idleStates(final int cpu) {
         final Path folder = folderOf(cpu).resolve("cpuidle");
         if (!Files.isDirectory(folder)) {
@@ -52,27 +55,30 @@ public final class TuningProbe {
         return Reading.measured(List.copyOf(states));
     }
 
-    /** The CPUs that share a core with this one, itself among them. */
+    /** Returns the logical CPUs that share a core with this one, including itself. */
     public Reading<CpuSet> siblings(final int cpu) {
         return CpuProbe.cpuList(folderOf(cpu).resolve("topology/thread_siblings_list"));
     }
 
-    /** A number among the kernel's settings, by a name such as {@code vm.max_map_count}. */
+    /** Reads a numeric sysctl, such as {@code vm.max_map_count}. */
     public Reading<Long> sysctl(final String name) {
         return KernelText.number(roots.proc().resolve("sys").resolve(name.replace('.', '/')));
     }
 
-    /** Who waits for the kernel to compact memory when no huge page is free: {@code always}, {@code madvise}, and so on. */
+    /**
+     * Returns the defrag mode of transparent huge pages, such as {@code always} or {@code madvise}. It determines which
+     * allocations stall for memory compaction.
+     */
     public Reading<String> hugePageDefrag() {
         return SysfsChoice.of(roots.sys().resolve("kernel/mm/transparent_hugepage/defrag"));
     }
 
-    /** The memory node to which a network card is attached. */
+    /** Returns the NUMA node to which a network card is attached. */
     public Reading<Integer> numaNodeOfCard(final String name) {
         return SysfsNumaNode.of(roots, roots.sys().resolve("class/net").resolve(name));
     }
 
-    // "n/a" allows no latency at all, and 0 any.
+    // "n/a" means that no latency is allowed, and 0 means no limit.
     private long latencyLimitUs(final int cpu) {
         final Path file = folderOf(cpu).resolve("power/pm_qos_resume_latency_us");
         if (KernelText.text(file).orElse("").equals("n/a")) {
@@ -82,7 +88,7 @@ public final class TuningProbe {
         return limitUs == 0 ? Long.MAX_VALUE : limitUs;
     }
 
-    // Where tuned and the like hold their limit. Only root can read it.
+    // Reads the machine-wide limit that tools such as tuned set. Only root can read it.
     private long machineLatencyLimitUs() {
         try (InputStream limit = Files.newInputStream(roots.dev().resolve("cpu_dma_latency"))) {
             final byte[] bytes = limit.readNBytes(Integer.BYTES);

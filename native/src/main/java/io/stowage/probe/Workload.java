@@ -1,18 +1,18 @@
 package io.stowage.probe;
 
-/** What {@link DiskSpeedProbe} asks of a disk, in this order. */
+/** The I/O patterns that {@link DiskSpeedProbe} runs, in this order. */
 public enum Workload {
     /** Fills the file with blocks of 1 MiB, one at a time. */
     SEQUENTIAL_WRITE(true, true, 1 << 20, 1),
-    /** Reads blocks of 1 MiB, eight at a time: bandwidth. */
+    /** Measures bandwidth with 1 MiB reads at queue depth 8. */
     SEQUENTIAL_READ(false, true, 1 << 20, 8),
-    /** Reads 4 KiB, one at a time: latency. */
+    /** Measures latency with 4 KiB reads at queue depth 1. */
     RANDOM_READ(false, false, 4096, 1),
-    /** Reads 4 KiB, 32 at a time: operations a second. */
+    /** Measures IOPS with 4 KiB reads at queue depth 32. */
     RANDOM_READ_QUEUED(false, false, 4096, 32),
-    /** Overwrites 4 KiB, one at a time. */
+    /** Overwrites 4 KiB blocks at queue depth 1. */
     RANDOM_WRITE(true, false, 4096, 1),
-    /** Overwrites 4 KiB, 32 at a time. */
+    /** Overwrites 4 KiB blocks at queue depth 32. */
     RANDOM_WRITE_QUEUED(true, false, 4096, 32);
 
     /** The longest block of any workload. */
@@ -32,12 +32,12 @@ public enum Workload {
         this.queueDepth = queueDepth;
     }
 
-    /** Whether it writes; else it reads. */
+    /** Returns true for a write workload and false for a read workload. */
     public boolean writes() {
         return writes;
     }
 
-    /** Whether it goes through the file in order; else at random. */
+    /** Returns true for sequential access and false for random access. */
     public boolean isSequential() {
         return sequential;
     }

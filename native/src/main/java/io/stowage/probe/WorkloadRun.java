@@ -10,11 +10,11 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One workload on one file: hands out offsets until its time is over or it has moved as many bytes as the file has, and
- * sums up the completions. It makes one request at least, and none after a failure. Thread-safe.
+ * Tracks one run of a workload on a file: it generates request offsets and records latencies. The run ends at its time
+ * limit, after transferring the file's length, or at the first failure, but makes at least one request. Thread-safe.
  */
 final class WorkloadRun {
-    /** In place of an offset: make no more requests. */
+    /** Returned by {@link #next} when no more requests should be issued. */
     static final long DONE = -1;
 
     private static final int SIGNIFICANT_DIGITS = 3;
@@ -49,7 +49,10 @@ final class WorkloadRun {
         return workload;
     }
 
-    /** A buffer of random bytes for each place in the queue, cut from one of {@link #bufferBytes}. */
+    /**
+     * Splits memory of {@link #bufferBytes} into one buffer for each queue slot. For writes, fills them with random
+     * bytes.
+     */
     MemorySegment[] buffersIn(final MemorySegment memory) {
         final SplittableRandom contents = new SplittableRandom();
         for (long at = 0; workload.writes() && at < memory.byteSize(); at += Long.BYTES) {
@@ -66,7 +69,7 @@ final class WorkloadRun {
         return (long) workload.queueDepth() * blockBytes;
     }
 
-    /** The offset of the next request, or {@link #DONE}. The time begins with the first one. */
+    /** Returns the offset of the next request, or {@link #DONE}. The first call starts the clock. */
     synchronized long next(final MemorySegment buffer) {
         if (requestCount == 0) {
             startNs = System.nanoTime();
@@ -76,7 +79,7 @@ final class WorkloadRun {
                 || abandoned.getAsBoolean()) {
             return DONE;
         }
-        // No two pages alike, for storage that deduplicates.
+        // Make every page unique, to defeat deduplication.
         for (int at = 0; workload.writes() && at < blockBytes; at += PAGE_BYTES) {
             buffer.set(ValueLayout.JAVA_LONG, at, random.nextLong());
         }
@@ -101,9 +104,9 @@ final class WorkloadRun {
     }
 
     /**
-     * What was measured until now.
+     * Returns the results so far.
      *
-     * @throws IOException the first failure of a request
+     * @throws IOException the first request failure, if there was one
      */
     synchronized DiskSpeedReport.Result result() throws IOException {
         if (failure != null) {

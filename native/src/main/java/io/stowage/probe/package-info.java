@@ -1,8 +1,8 @@
 /**
- * What this machine is made of, measured: host, CPUs, memory, file systems, block devices, network cards, and the
- * health and speed of its disks. {@link io.stowage.probe.NodeProbe} asks for all of it at once. For a storage node's agent and
- * the tools, never for the engine's thread: a probe may wait for a device, within the bounds it states. What cannot be
- * measured is a {@link io.stowage.probe.Reading.Unavailable} with the reason, never an exception.
+ * Hardware probes for this machine: CPUs, memory, file systems, block devices, network cards, and disk health and
+ * speed. {@link io.stowage.probe.NodeProbe} collects the whole inventory. The agent and the tools use the probes; never
+ * call one on the engine's thread, because it may block on a device until its timeout. A value that cannot be measured
+ * is returned as a {@link io.stowage.probe.Reading.Unavailable} with the reason, and not as an exception.
  */
 @NullMarked
 package io.stowage.probe;

@@ -41,7 +41,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
-/** All commands, in the order in which people meet them. */
+/** The registry of top-level commands, in the order in which a new user is likely to need them. */
 final class Commands {
     private static final String OF_ALL = "completion";
     private static final Set<String> VERSION = Set.of("-V", "--version");
@@ -81,14 +81,17 @@ final class Commands {
             Map.entry("probe", Probe::new),
             Map.entry("completion", Stowage.Completion::new));
 
-    /** The default command of a group, which need not be named. */
+    /** The default subcommand of each command group that has one. */
     private static final Map<String, String> ONLY = Map.of("topology", "show", "recover", "status", "licence", "show");
 
     private static final List<String> ABOUT = List.of("-h", "--help", "-V", "--version");
 
     private Commands() {}
 
-    /** Names the command that a group has alone: {@code topology --json} is {@code topology show --json}. */
+    /**
+     * Inserts a group's default subcommand if none is given, so that {@code topology --json} becomes
+     * {@code topology show --json}.
+     */
     static String[] named(final String... args) {
         final List<String> words = new ArrayList<>(Arrays.asList(args));
         int group = 0;
@@ -108,15 +111,15 @@ final class Commands {
     }
 
     /**
-     * Adds only the command that a command line names: to read the options of all takes longer than most commands. All of them where it names none, or one that is
-     * about them.
+     * Registers only the command named in {@code args}, because loading the options of all commands takes longer than
+     * running most of them. Registers all commands if none is named, or for {@code completion}.
      */
     static void addTo(final CommandLine root, final String... args) {
         if (args.length == 1 && VERSION.contains(args[0])) {
             return;
         }
-        // A value of an option of the root that has the name of a command is taken for one, and found out when the line
-        // is read.
+        // A root option's value that equals a command name is mistaken for the command here; parsing detects that
+        // later.
         final Optional<Map.Entry<String, Supplier<Object>>> named = Arrays.stream(args)
                 .filter(word -> !word.startsWith("-"))
                 .findFirst()

@@ -12,12 +12,14 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Tells what went wrong in one line on standard error; the stack trace only to those who ask for it. */
+/** Prints a failure as one line on standard error, and its stack trace only with {@code --verbose}. */
 final class Errors implements IParameterExceptionHandler, IExecutionExceptionHandler {
-    /** What somebody gave is repeated in messages, and may be of any length: of a word, this much is enough to know it again. */
+    /**
+     * Matches overlong words, which are cut to 200 characters. Messages quote user input, which can have any length.
+     */
     private static final Pattern LONG_WORD = Pattern.compile("(\\S{200})\\S{100,}+");
 
-    /** Characters of a message in all; what to do stands at its end. */
+    /** The maximum length of a message. A longer one is cut in the middle, because the remedy is at its end. */
     private static final int LONGEST = 1_500;
 
     private static final int END = 500;
@@ -57,7 +59,10 @@ final class Errors implements IParameterExceptionHandler, IExecutionExceptionHan
         return ExitCode.FAILED;
     }
 
-    /** Errors that we word ourselves stand for themselves; anything else is a defect of ours or of the machine. */
+    /**
+     * Returns the text to print. Stowage's own exceptions, invalid arguments and I/O errors are printed as they are;
+     * anything else is labelled an internal error.
+     */
     private static String text(final Exception exception, final boolean verbose) {
         final String message = exception.getMessage();
         if (message != null && (isWorded(exception) || exception instanceof IllegalArgumentException)) {
@@ -69,7 +74,10 @@ final class Errors implements IParameterExceptionHandler, IExecutionExceptionHan
         return "internal error: " + firstLine(exception.toString()) + (verbose ? "" : " (--verbose shows where)");
     }
 
-    /** Tells what ended a command beyond what it could catch: input that is deeper or larger than the machine allows. */
+    /**
+     * Reports a stack overflow or an exhausted heap, caused by input that is too deep or too large, and returns the
+     * exit code. Other errors are rethrown.
+     */
     int handle(final VirtualMachineError error) {
         if (error instanceof StackOverflowError) {
             terminal.error("stowage: the input is nested too deeply; check that it is the right file");

@@ -16,11 +16,14 @@ import java.util.Set;
 import java.util.jar.JarFile;
 
 /**
- * Lets the run of which the launcher makes its cache of classes load what other common commands need too. Asks the same server as the command before, and
- * changes nothing there. The cache for servers is made of a server of its own, which is started a second time, from its snapshot.
+ * Loads the classes of common commands during the launcher's training run, so that they are included in the JVM's class
+ * cache.
+ *
+ * <p>For the client cache, it runs read-only commands against the same server as the original command. The server cache
+ * is trained on a dedicated server, which is started a second time to load its snapshot.
  */
 final class Lessons {
-    /** Set by the launcher. */
+    /** The system property with which the launcher marks a training run. */
     static final String PROPERTY = "launcher.learns";
 
     private static final List<List<String>> COMMANDS = List.of(
@@ -31,11 +34,11 @@ final class Lessons {
             List.of("alloc", "--help"),
             List.of("free", "--help"));
 
-    /** What 'alloc' needs once it asks. */
+    /** Prefixes of the classes that {@code alloc} needs when it sends a request. */
     private static final List<String> ALLOCATION =
             List.of("io/stowage/tools/alloc/", "io/stowage/client/space/Reserve", "io/stowage/client/blocking/Alloc");
 
-    /** What a server needs once clients come, or as a member of a cluster. */
+    /** Prefixes of the classes that a server needs once clients connect, or as a cluster member. */
     private static final List<String> SERVING = List.of("io/stowage/server/", "io/stowage/engine/");
 
     private static final Set<String> WHERE =
@@ -58,7 +61,7 @@ final class Lessons {
         load(ALLOCATION, Stowage.class, io.stowage.client.StowageClient.class);
     }
 
-    /** The options that say which server is meant. */
+    /** Returns the options in {@code args} that select the server. */
     private static List<String> server(final String... args) {
         final List<String> found = new ArrayList<>();
         for (int i = 0; i < args.length; i++) {
@@ -85,7 +88,7 @@ final class Lessons {
                     load(prefixes, connection.getJarFile());
                 }
             } catch (final IOException | ReflectiveOperationException e) {
-                return; // The cache has a few classes less.
+                return; // The cache only misses a few classes.
             }
         }
     }

@@ -8,9 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
 
-/** What somebody may have meant who knows other programs, or wrote a letter wrong. */
+/** Suggests the intended command or option when the user mistypes one or uses another tool's name for it. */
 final class Meant {
-    /** Where the answer is no single word of the same command; by command and word. */
+    /**
+     * Complete hints, keyed by command path and unknown word, for cases in which the replacement is not a single word
+     * of the same command.
+     */
     static final Map<String, String> SENTENCES = Map.ofEntries(
             Map.entry("stowage ls", "lists are 'stowage chunk list', 'stowage node list' and 'stowage pool list'"),
             Map.entry("stowage list", "lists are 'stowage chunk list', 'stowage node list' and 'stowage pool list'"),
@@ -47,7 +50,7 @@ final class Meant {
                     "stowage alloc --capacity",
                     "set the number of extents with --count, and their size with --segment-size"));
 
-    /** What others call it, and what it may be called here: the first that the command has. */
+    /** Maps other tools' names to candidate names in Stowage. The first candidate that the command has is suggested. */
     private static final Map<String, List<String>> SYNONYMS = Map.ofEntries(
             Map.entry("ls", List.of("list", "show")),
             Map.entry("list", List.of("show")),
@@ -96,9 +99,9 @@ final class Meant {
 
     private Meant() {}
 
-    /** As in {@code did you mean 'list'?}; empty where nobody can know. */
+    /** Returns a hint such as {@code did you mean 'list'?}, or an empty string if there is no likely match. */
     static String by(final String written, final CommandLine command) {
-        // Word processors and chats make one long dash of two.
+        // Word processors and chat programs replace two hyphens with a dash.
         final String name = written.replaceFirst("^[\u2013\u2014]", "--").replaceFirst("=.*", "");
         final String path = command.getCommandSpec().qualifiedName();
         final String sentence = SENTENCES.get(path + ' ' + name.toLowerCase(Locale.ROOT));

@@ -17,7 +17,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** The program: parses the command line and runs one command. */
+/** The entry point of the {@code stowage} program, which parses the command line and runs one command. */
 @Command(
         name = "stowage",
         description = "The chunk manager of a distributed block store.",
@@ -45,12 +45,15 @@ public final class Stowage implements Runnable, Invocation {
 
     private final Map<String, String> overrides = new LinkedHashMap<>();
 
-    /** The root command. */
+    /** Creates the root command. */
     public Stowage(final Terminal terminal) {
         this.terminal = terminal;
     }
 
-    /** Called for the options before a command, and again, with a map of their own, for those behind it. */
+    /**
+     * Collects {@code -D} options. Picocli calls this with separate maps for the options before and after the
+     * subcommand.
+     */
     @Option(
             names = "-D",
             scope = ScopeType.INHERIT,
@@ -71,7 +74,7 @@ public final class Stowage implements Runnable, Invocation {
         System.exit(status);
     }
 
-    /** Runs one command: the exit status: 0 done, 1 failed, 2 wrong usage. */
+    /** Runs one command and returns its {@link ExitCode exit code}. */
     public static int run(final Terminal terminal, final String... args) {
         int status;
         try {
@@ -86,7 +89,7 @@ public final class Stowage implements Runnable, Invocation {
         return status;
     }
 
-    /** The model of all commands. */
+    /** Returns the picocli model with all commands registered. */
     public static CommandLine commandLine(final Terminal terminal) {
         final CommandLine line = new CommandLine(new Stowage(terminal));
         Commands.addTo(line);

@@ -13,14 +13,16 @@ import java.util.HashMap;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 
-/** Applies a log, to know what {@code "last"} will mean to a reader: the fence of each chunk's newest ack. */
+/**
+ * Replays a log to track the fence in each chunk's latest keepalive reply, which a scenario writes as {@code "last"}.
+ */
 final class Acks implements ReplySink, AutoCloseable {
     private final Engine engine = new Engine(Limits.small(), RulesLevel.NEWEST);
     private final Map<Long, Long> fences = new HashMap<>();
     private long chunk;
     private boolean isBroken;
 
-    /** That of the chunk's newest ack. */
+    /** Returns the fence in the chunk's latest keepalive reply, or {@code NO_FENCE}. */
     long fence(final long id) {
         return fences.getOrDefault(id, Memory.NO_FENCE);
     }
@@ -37,7 +39,7 @@ final class Acks implements ReplySink, AutoCloseable {
         try {
             entry.applyTo(engine, this);
         } catch (final RuntimeException failure) {
-            // A log that shows a failure may end with what the engine cannot stand; nothing is acknowledged after it.
+            // A log that reproduces a failure may end with an entry that makes the engine throw. No replies follow it.
             isBroken = true;
         }
     }
@@ -56,7 +58,7 @@ final class Acks implements ReplySink, AutoCloseable {
 
     @Override
     public void onEvent(final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
-        // Only replies acknowledge.
+        // Only replies carry fences.
     }
 
     @Override

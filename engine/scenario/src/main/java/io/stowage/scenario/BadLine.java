@@ -1,13 +1,16 @@
 package io.stowage.scenario;
 
-/** What is wrong with the line at hand; the runner adds its number. What stood there is said again as far as it is short. */
+/**
+ * Signals an invalid scenario line or a failed expectation. The runner adds the line number. Input quoted in the
+ * message is truncated.
+ */
 final class BadLine extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private static final int LONGEST = 400;
     private static final int LONGEST_VALUE = 120;
 
-    /** A row of the space view is longer than any message. */
+    /** Replies have a higher limit, because a row of the space view is longer than any error message. */
     private static final int LONGEST_REPLY = 1_000;
 
     private final String text;
@@ -17,13 +20,13 @@ final class BadLine extends RuntimeException {
         this(text, "");
     }
 
-    /** With the reply that was not as expected. */
+    /** Creates an error whose message ends with the unexpected reply. */
     BadLine(final String text, final Object reply) {
         super(cut(text, LONGEST) + cut(reply.toString(), LONGEST_REPLY));
         this.text = String.valueOf(getMessage());
     }
 
-    /** A fault of one field, given by its path, as in {@code rows[3].bytes}. */
+    /** Creates an error for one field, given by its path, such as {@code rows[3].bytes}. */
     static BadLine ofField(final String path, final String fault) {
         return new BadLine("field '" + path + "' " + fault).at(path);
     }
@@ -33,7 +36,7 @@ final class BadLine extends RuntimeException {
         return this;
     }
 
-    /** Empty if no single field is at fault. */
+    /** Returns the path of the invalid field, or an empty string if no single field is at fault. */
     String field() {
         return field;
     }
@@ -42,7 +45,7 @@ final class BadLine extends RuntimeException {
         return text;
     }
 
-    /** A value to be repeated in the middle of a message. */
+    /** Truncates a value for quoting in a message. */
     static String brief(final Object value) {
         return cut(value.toString(), LONGEST_VALUE);
     }

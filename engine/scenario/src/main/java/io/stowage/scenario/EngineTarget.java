@@ -17,22 +17,23 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A fresh engine in this process, under a clock that only {@link #tick} and {@link #pass} move: the same scenario gives the
- * same replies, byte for byte, anywhere. Keeps its log in memory, up to 256 MiB or a sixteenth of the heap, so that it can start again.
+ * Runs scenarios against a new in-process engine. Only {@link #tick} and {@link #pass} advance its clock, so a scenario
+ * always gives byte-identical replies. The log is kept in memory for restarts, up to 256 MiB or a sixteenth of the
+ * heap.
  */
 public final class EngineTarget implements ScenarioHost {
-    /** Cluster of every scenario that runs in process and names no other. */
+    /** The default cluster ID of in-process scenarios. */
     public static final UUID CLUSTER_ID = UUID.fromString("57070000-0000-4000-8000-000000000001");
 
-    /** Time at which every scenario starts: 2026-01-01, milliseconds. */
+    /** The start time of every scenario, in epoch milliseconds: 2026-01-01. */
     public static final long START_MS = 1_767_225_600_000L;
 
-    /** Session of every line that names no other. */
+    /** The session ID of lines that specify none. */
     public static final long SESSION_ID = 1;
 
     private static final long SEED = 5707;
 
-    /** On the heap an entry takes four times as much. */
+    /** The limit on retained log bytes. An entry takes about four times its log size on the heap. */
     private static final long MAX_LOG_BYTES =
             Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 16);
 
@@ -51,18 +52,18 @@ public final class EngineTarget implements ScenarioHost {
     private long ticks;
 
     /**
-     * Makes a fresh engine. Its log starts with the first entry or query.
+     * Creates an empty engine. Its log starts with the first entry or query.
      *
-     * @param verifies whether every sum is recomputed after every entry: for tests.
+     * @param verifies whether to recompute and check all sums after every entry, for tests.
      */
     public EngineTarget(final Limits limits, final boolean verifies) {
         this(limits, verifies, RulesLevel.NEWEST);
     }
 
     /**
-     * Makes a fresh engine that decides by older rules. It cannot start again.
+     * Creates an empty engine at the given feature level. Restarts are not supported at older levels.
      *
-     * @param verifies whether every sum is recomputed after every entry: for tests.
+     * @param verifies whether to recompute and check all sums after every entry, for tests.
      */
     EngineTarget(final Limits limits, final boolean verifies, final int level) {
         this.limits = limits;
@@ -138,7 +139,7 @@ public final class EngineTarget implements ScenarioHost {
         if (after != before) {
             return "state hash " + hex(before) + " became " + hex(after);
         }
-        // A host that starts has lost every session that there was.
+        // A restart closes all sessions.
         final SessionClosedEncoder closed = new SessionClosedEncoder().wrapAndApplyHeader(hostEntry, 0, messageHeader);
         closed.sessionId(0);
         apply(HOST_SESSION_ID, hostEntry, MessageHeaderEncoder.ENCODED_LENGTH + closed.encodedLength());
@@ -173,12 +174,12 @@ public final class EngineTarget implements ScenarioHost {
         return engine.clusterLow();
     }
 
-    /** Every entry so far: the log itself, to be read only. */
+    /** Returns the live log of all entries so far. The caller must not modify it. */
     public EntryLog log() {
         return log;
     }
 
-    /** Hash over the state: 64 bits. */
+    /** Returns the 64-bit hash of the engine's state. */
     public long stateHash() {
         return engine.stateHash();
     }
@@ -216,7 +217,7 @@ public final class EngineTarget implements ScenarioHost {
         @Override
         public void onEvent(
                 final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
-            // Nobody has subscribed: a scenario asks for what it wants to know.
+            // Scenarios use queries and do not subscribe to events.
         }
     }
 }

@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Event frames as JSON: the name in {@code event}, then the fields under their names in the schema. */
+/** Converts event frames to JSON: the event's name in {@code event}, then its fields under their schema names. */
 public final class EventReader {
     public static final String EVENT = "event";
 

@@ -13,7 +13,7 @@ import org.agrona.MutableDirectBuffer;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One line's way to the target and back: where its frame is encoded, whom it speaks for, how the reply is read. */
+/** Encodes the request of a scenario line, fills in its sender, sends it to the target and decodes the reply. */
 final class Exchange {
     static final String CLUSTER = "cluster";
 
@@ -55,7 +55,10 @@ final class Exchange {
         return memory;
     }
 
-    /** The target as a host, for what a running server does by itself. */
+    /**
+     * Returns the target as an in-process host, or throws {@link BadLine} if it is not one. {@code what} names the
+     * feature that needs the host, for the error message.
+     */
     ScenarioHost host(final String what) {
         if (target instanceof ScenarioHost host) {
             return host;
@@ -63,7 +66,10 @@ final class Exchange {
         throw new BadLine(what + " needs an engine in this process; leave out --connect");
     }
 
-    /** Prepares for a command: whose session it comes over, what time passes before it, and whether it is the one before come again. */
+    /**
+     * Prepares for a command: selects its session and advances the clock by its {@code after} field. If {@code again}
+     * is true, the command is a resend and reuses the previous correlation ID.
+     */
     void begin(final Fields fields, final boolean again) {
         isAgain = again;
         if (fields.has(CORRELATION_ID)) {
@@ -79,7 +85,7 @@ final class Exchange {
         }
     }
 
-    /** An empty buffer: nothing of an earlier frame can show through. */
+    /** Replaces the buffer with a zeroed one, so that no bytes of an earlier frame remain. */
     MutableDirectBuffer newBuffer() {
         buffer = new ExpandableArrayBuffer(1024);
         return buffer;
@@ -95,12 +101,12 @@ final class Exchange {
                         : target.exchange(buffer, length));
     }
 
-    /** Encodes a message of the schema, but for the header of a command; returns the length of the frame. */
+    /** Encodes a message, except for its command header, and returns the frame length. */
     int write(final SchemaMessage message, final Fields fields) {
         return FrameWriter.write(message, fields, newBuffer());
     }
 
-    /** The extent manager that a line names, else the one that connected last. */
+    /** Returns the ID of the extent manager that a line specifies, or else of the one that connected last. */
     int em(final Fields fields) {
         if (!fields.has(EM) && memory.lastEm() == 0) {
             throw new BadLine("field 'em' is missing, and no extent manager has connected before");
@@ -108,7 +114,7 @@ final class Exchange {
         return fields.uint32(EM, memory.lastEm());
     }
 
-    /** Names the one for whom the line speaks. */
+    /** Writes the command header, with the role, sender and incarnation that the message type implies. */
     private void address(final int templateId, final Fields fields) {
         final Role role = Sender.of(templateId).role();
         switch (role) {
@@ -117,11 +123,11 @@ final class Exchange {
                 address(fields, role, em, memory.emIncarnation(em));
             }
             case CHUNK -> {
-                // Of a disk that is gone only the address is told.
+                // DiskGone identifies the disk by its address, not by a chunk ID.
                 final int chunk = templateId == DiskGoneDecoder.TEMPLATE_ID ? 0 : fields.uint32(CHUNK);
                 address(fields, role, chunk, memory.chunkIncarnation(chunk));
             }
-            // A chunk that had an id asks for it as its sender.
+            // A registering chunk requests its previous ID through the sender field.
             default ->
                 address(fields, role, templateId == RegisterChunkDecoder.TEMPLATE_ID ? fields.uint32(CHUNK, 0) : 0, 0);
         }
@@ -146,18 +152,18 @@ final class Exchange {
                 .putReserved((short) 0, (short) 0, (short) 0);
     }
 
-    /** Appends what was encoded as an entry of the host that has no reply. */
+    /** Appends the encoded frame as a host entry that has no reply. */
     ObjectNode append(final ScenarioHost host, final int length) {
         host.append(buffer, length);
         return done(host);
     }
 
-    /** Appends what was encoded as an entry of the host and reads the reply. */
+    /** Appends the encoded frame as a host entry and reads the reply. */
     ObjectNode send(final ScenarioHost host, final int length) {
         return reader.read(host.exchange(0, buffer, length));
     }
 
-    /** What stands for a reply where there is none. */
+    /** Returns a synthetic OK reply for a line that has no real reply. */
     static ObjectNode done(final ScenarioTarget target) {
         return JsonNodeFactory.instance.objectNode().put("result", "OK").put("position", target.position());
     }

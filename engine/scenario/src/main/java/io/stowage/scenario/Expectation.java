@@ -9,8 +9,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a line expects: fields of the reply before, or space of one chunk and tier. Fields that are not named do not count;
- * lists must be as long as expected. In place of a number there may be {@code {"atLeast":n}}, {@code {"atMost":n}} or both; {@code {"not":{...}}} holds where all that it names does not.
+ * Checks an {@code expect} line against the previous reply, or against the space of one chunk and tier. Unlisted fields
+ * are ignored; lists must have the expected length. A number may be replaced by {@code {"atLeast":n}}, {@code
+ * {"atMost":n}} or both. {@code {"not":{...}}} passes if the nested expectation fails.
  */
 final class Expectation {
     private static final String CHUNK = "chunk";
@@ -30,7 +31,7 @@ final class Expectation {
         this.expected = expected;
     }
 
-    /** Throws {@link BadLine} that names what was expected and what was found. */
+    /** Throws {@link BadLine}, with the expected and actual values, if the expectation fails. */
     void check(final @Nullable ObjectNode lastReply, final Exchange exchange) {
         if (expected.has(NOT) && expected.size() == 1) {
             checkNot(expected.get(NOT), lastReply, exchange);
@@ -71,7 +72,9 @@ final class Expectation {
         requireNothing(chunk, tier);
     }
 
-    /** The view has no row for a tier that is not offered and in which nothing is counted: all its terms are zero. */
+    /**
+     * Requires all expected terms to be zero. The space view has no row for a tier that is neither offered nor in use.
+     */
     private void requireNothing(final int chunk, final String tier) {
         for (final Map.Entry<String, JsonNode> field : expected.properties()) {
             if (!field.getKey().equals(CHUNK) && !field.getKey().equals(TIER) && !isZero(field.getValue())) {
@@ -113,7 +116,7 @@ final class Expectation {
         }
     }
 
-    /** {@code {"atLeast":1,"atMost":5}} in place of a number. */
+    /** Returns whether the expected value is a range, such as {@code {"atLeast":1,"atMost":5}}. */
     private static boolean isBound(final JsonNode expected) {
         return expected.isObject()
                 && !expected.isEmpty()

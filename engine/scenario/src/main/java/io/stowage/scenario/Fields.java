@@ -12,7 +12,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The fields of one JSON object of a scenario, each read as the type of the schema: what does not fit is an error. */
+/**
+ * Typed access to the fields of one JSON object in a scenario. A value that does not fit its schema type causes a
+ * {@link BadLine}.
+ */
 final class Fields {
     private static final int MOST_TO_LIST = 10;
     static final long UINT8_MAX = 254;
@@ -27,10 +30,10 @@ final class Fields {
     }
 
     /**
-     * Wraps an object.
+     * Wraps a JSON object, rejecting unknown fields.
      *
-     * @param path  of it within the line, with a dot behind; empty for the line itself.
-     * @param known names of all fields that it may have.
+     * @param path the object's path within the line, with a trailing dot; empty for the line itself.
+     * @param known the names of all permitted fields.
      */
     static Fields of(final JsonNode node, final String path, final Collection<String> known) {
         if (!node.isObject()) {
@@ -59,7 +62,7 @@ final class Fields {
         return value.stringValue();
     }
 
-    /** A text that fits the place which the schema has for it. */
+    /** Reads a string of at most {@code maxBytes} UTF-8 bytes. */
     String text(final String name, final int maxBytes) {
         final String text = text(name);
         if (text.getBytes(StandardCharsets.UTF_8).length > maxBytes) {
@@ -92,7 +95,7 @@ final class Fields {
         return has(name) ? number(name, minimum, maximum) : otherwise;
     }
 
-    /** An id, a count: 32 bits without sign. */
+    /** Reads an unsigned 32-bit value, such as an ID or a count. */
     int uint32(final String name) {
         return (int) number(name, 0, UINT32_MAX);
     }
@@ -101,7 +104,7 @@ final class Fields {
         return has(name) ? uint32(name) : otherwise;
     }
 
-    /** Bytes, or bits: never negative. */
+    /** Reads a non-negative 64-bit value, such as a size or a bit mask. */
     long size(final String name) {
         return number(name, 0, Long.MAX_VALUE);
     }
@@ -118,12 +121,15 @@ final class Fields {
         return Enum.valueOf(type, oneOf(name, namesOf(type)));
     }
 
-    /** The name, which must be one of these. */
+    /** Reads a string that must be one of {@code known}. */
     String oneOf(final String name, final Collection<String> known) {
         return oneOf(name, required(name), known);
     }
 
-    /** A list of such names, or a single one; none if the field is not there. */
+    /**
+     * Reads one string or a list of strings, each of which must be in {@code known}. Returns an empty list if the field
+     * is absent.
+     */
     List<String> manyOf(final String name, final Collection<String> known) {
         if (node.path(name).isString()) {
             return List.of(oneOf(name, known));
@@ -146,7 +152,7 @@ final class Fields {
         throw wrong(name, "one of " + String.join(", ", known), value);
     }
 
-    /** The same with another value of a field. */
+    /** Returns a copy with one field set to the given value. */
     Fields with(final String name, final long value) {
         return new Fields(copy().put(name, value), path);
     }
@@ -166,7 +172,7 @@ final class Fields {
         return JsonNodeFactory.instance.objectNode().setAll((ObjectNode) node);
     }
 
-    /** Ids of chunks; none if the field is not there. */
+    /** Reads a list of chunk IDs; empty if the field is absent. */
     int[] ids(final String name) {
         final List<JsonNode> elements = elements(name);
         final int[] ids = new int[elements.size()];
@@ -176,7 +182,7 @@ final class Fields {
         return ids;
     }
 
-    /** A set of small numbers, a bit for each. */
+    /** Reads a list of numbers from 0 to 63 as a bit mask. */
     long bits(final String name) {
         long bits = 0;
         for (final JsonNode element : elements(name)) {
@@ -185,7 +191,7 @@ final class Fields {
         return bits;
     }
 
-    /** Objects of a list; none if the field is not there. */
+    /** Reads a list of objects; empty if the field is absent. */
     List<Fields> objects(final String name, final Collection<String> known) {
         final List<Fields> objects = new ArrayList<>();
         for (final JsonNode element : elements(name)) {
@@ -198,7 +204,7 @@ final class Fields {
         return of(required(name), path + name + ".", known);
     }
 
-    /** What stands there, whatever it is. */
+    /** Returns the raw value of a field, which must be present. */
     JsonNode required(final String name) {
         final JsonNode value = node.get(name);
         if (value == null) {
@@ -235,7 +241,7 @@ final class Fields {
         return value.longValue();
     }
 
-    /** The names of the schema, without those that the code generator adds. */
+    /** Returns the names of a schema enum's values, without those that the code generator adds. */
     static <E extends Enum<E>> List<String> namesOf(final Class<E> type) {
         return Arrays.stream(type.getEnumConstants())
                 .map(Enum::name)

@@ -11,7 +11,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Stands for an engine, to see which frame a line makes. */
+/** A stub host that captures the frame which a scenario line produces. */
 final class FrameCapture implements ScenarioHost {
     private static final int CORRELATION_ID_OFFSET =
             MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.correlationIdEncodingOffset();
@@ -33,7 +33,7 @@ final class FrameCapture implements ScenarioHost {
         return clusterHigh == high && clusterLow == low;
     }
 
-    /** Whether a line makes just this frame, but for its correlation id. */
+    /** Returns whether a line encodes to exactly this frame, ignoring the correlation ID. */
     boolean makes(final String line, final DirectBuffer frame) {
         captured = new byte[0];
         try {
@@ -46,7 +46,10 @@ final class FrameCapture implements ScenarioHost {
         return isStart(wanted) || Arrays.equals(withoutCorrelation(wanted), withoutCorrelation(captured));
     }
 
-    /** The start of a log makes no frame here: it is known by its values. */
+    /**
+     * Returns whether the frame is a ClusterStart. It cannot be compared, because the host receives it as arguments and
+     * not as a frame.
+     */
     private static boolean isStart(final byte[] frame) {
         return new MessageHeaderDecoder().wrap(new UnsafeBuffer(frame), 0).templateId() == FIRST_HOST_TEMPLATE;
     }

@@ -3,26 +3,30 @@ package io.stowage.scenario;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** What answers the frames of a line. Called from one thread. */
+/** A destination that answers encoded requests, such as an engine or a server connection. Called from one thread. */
 public interface FrameTarget {
     /**
      * Sends one command or query and waits for its reply.
      *
-     * @param frame from offset 0: SBE header and message. Its command header names the cluster of {@link #clusterHigh()} and {@link #clusterLow()}, unless the
-     *     line names another; a target may fill in a cluster of zeros, the correlation id and the role.
+     * @param frame the SBE header and message, from offset 0. Its command header has the cluster ID from
+     *     {@link #clusterHigh()} and {@link #clusterLow()}, unless the line specifies another. The target may fill in a
+     *     zero cluster ID, the correlation ID and the role.
      * @return the reply frame, from offset 0 to the buffer's capacity; valid until the next call.
      */
     DirectBuffer exchange(MutableDirectBuffer frame, int length);
 
-    /** A filter has dropped this many bytes of the last reply, which therefore take no memory. */
+    /**
+     * Called when a filter has dropped this many bytes of the last reply, so that they no longer count as memory in
+     * use.
+     */
     default void onRowsDropped(final int bytes) {}
 
-    /** High half of the cluster's UUID: 0 together with {@link #clusterLow()} if the target fills it in. */
+    /** Returns the high half of the cluster's UUID. Both halves are 0 if the target fills in the UUID itself. */
     default long clusterHigh() {
         return 0;
     }
 
-    /** Low half of the cluster's UUID: 0 together with {@link #clusterHigh()} if the target fills it in. */
+    /** Returns the low half of the cluster's UUID. Both halves are 0 if the target fills in the UUID itself. */
     default long clusterLow() {
         return 0;
     }

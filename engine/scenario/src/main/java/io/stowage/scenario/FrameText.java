@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads a message's fields as JSON, under their names in the schema, but for its {@code header}. */
+/** Decodes the fields of an SBE message, except its {@code header}, into JSON under their schema names. */
 final class FrameText {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
@@ -23,12 +23,14 @@ final class FrameText {
         this.isLine = isLine;
     }
 
-    /** All fields, for a reply. */
+    /** Adds all fields to {@code target}, as for a reply. */
     static void putAll(final SchemaMessage message, final DirectBuffer frame, final ObjectNode target) {
         new FrameText(frame, false).message(message, target);
     }
 
-    /** What a line must say: what it may leave out is left out. */
+    /**
+     * Adds the fields to {@code target} as for a scenario line, omitting optional ones that have their default value.
+     */
     static void putLine(final SchemaMessage message, final DirectBuffer frame, final ObjectNode target) {
         new FrameText(frame, true).message(message, target);
     }

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.agrona.MutableDirectBuffer;
 
-/** Encodes the fields of a line as the message that it names, but for the message's {@code header}. */
+/** Encodes the JSON fields of a scenario line as an SBE message, except for the message's {@code header}. */
 final class FrameWriter {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
@@ -19,7 +19,7 @@ final class FrameWriter {
         this.buffer = buffer;
     }
 
-    /** Encodes a message: length of the frame, bytes. */
+    /** Encodes a message at offset 0, and returns the frame length in bytes. */
     static int write(final SchemaMessage message, final Fields fields, final MutableDirectBuffer buffer) {
         new MessageHeaderEncoder()
                 .wrap(buffer, 0)

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Entries that no client sends, but the host itself; a running server writes them when it is time. */
+/** Scenario commands for the log entries that a server writes itself and no client sends. */
 final class HostCommands {
     private static final int MAX_ROWS = 1 << 20;
 
@@ -67,7 +67,7 @@ final class HostCommands {
         return Exchange.done(host);
     }
 
-    /** A line has the rows, the entry a bit for each. */
+    /** Appends a ChunksHeard entry, converting the line's list of chunk rows to a bit set. */
     private static ObjectNode chunksHeard(final Fields fields, final Exchange exchange) {
         final ScenarioHost host = exchange.host("'chunksHeard'");
         fields.required("rows");

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The JSON Schema of every request, reply and event. It is derived from the SBE schema by the rules that read and write the JSON itself. */
 public final class JsonSchemas {
-    /** Where an OpenAPI document keeps the {@link #components()}. */
+    /** The path under which an OpenAPI document keeps the {@link #components()}. */
     public static final String REFERENCE_PREFIX = "#/components/schemas/";
 
     private final SchemaComponents components = new SchemaComponents();
@@ -44,22 +44,22 @@ public final class JsonSchemas {
         }
     }
 
-    /** By name. */
+    /** Returns all commands and queries, sorted by name. */
     public List<Operation> operations() {
         return List.copyOf(operations);
     }
 
-    /** The component of each event, by the value of its field {@code event}. */
+    /** Returns the component name of each event, by the value of its {@code event} field. */
     public Map<String, String> events() {
         return new TreeMap<>(events);
     }
 
-    /** The named schemas, which the others refer to. */
+    /** Returns the named schemas, to which the others refer. */
     public Map<String, ObjectNode> components() {
         return components.all();
     }
 
-    /** The schema of an object, to which fields can be added. */
+    /** Creates the schema of an object, to which fields can be added. */
     public static ObjectNode object(final String description) {
         final ObjectNode schema = SchemaComponents.type("object").put("description", description);
         schema.putObject("properties");

@@ -9,8 +9,8 @@ import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Counts correlation ids as the runner gives them to lines, to say those that are others. They matter in deltas and give-backs alone: by
- * them the engine knows one that comes again.
+ * Predicts the correlation IDs that the runner will assign, so that a written line includes its ID only if it differs.
+ * The ID matters only for deltas and releases of space, where the engine uses it to detect duplicates.
  */
 final class LineNumbers {
     private static final Set<Integer> DELTAS =
@@ -21,7 +21,7 @@ final class LineNumbers {
     private long last;
     private String lastText = "";
 
-    /** The line of a client's command. */
+    /** Formats the line of a client command, adding the correlation ID if needed. */
     String say(final int templateId, final long correlationId, final ObjectNode line) {
         String text = line.toString();
         if ((DELTAS.contains(templateId) || GIVE_BACKS.contains(templateId))
@@ -33,7 +33,7 @@ final class LineNumbers {
         return text;
     }
 
-    /** The line of a host's entry, which has no number. */
+    /** Formats the line of a host entry, which has no correlation ID. */
     String say(final ObjectNode line) {
         lastText = line.toString();
         return lastText;

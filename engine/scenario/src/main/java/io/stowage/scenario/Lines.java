@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.io.Reader;
 import org.jspecify.annotations.Nullable;
 
-/** Lines of a scenario, one after the other. None is longer than a frame needs, so that a file of another kind cannot fill the memory. */
+/** Reads a scenario line by line. The line length is limited, so that a file of another kind cannot exhaust memory. */
 final class Lines {
-    /** Characters of a line. The longest that a scenario needs, a report of 16,384 rows, has 3 million. */
+    /** The maximum line length, in characters. The longest useful line, a report of 16,384 rows, has 3 million. */
     static final int MAX_LENGTH = 8 << 20;
 
     private final BufferedReader text;
@@ -17,7 +17,10 @@ final class Lines {
         this.text = new BufferedReader(text);
     }
 
-    /** Without its end, which is as {@link BufferedReader#readLine} knows it; null behind the last one. */
+    /**
+     * Returns the next line without its terminator, like {@link BufferedReader#readLine}, or null at the end of the
+     * input.
+     */
     @Nullable
     String next() throws IOException {
         int read = text.read();

@@ -3,7 +3,10 @@ package io.stowage.scenario;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What the lines before have told, and the lines to come may leave out. */
+/**
+ * Remembers fences, incarnations and the last extent manager from earlier scenario lines, so that later lines may omit
+ * them.
+ */
 final class Memory {
     static final long NO_FENCE = -1;
 
@@ -22,22 +25,22 @@ final class Memory {
         lastEm = em;
     }
 
-    /** That of the chunk's newest ack. */
+    /** Returns the fence in the chunk's latest keepalive reply, or {@code NO_FENCE}. */
     long fence(final int chunk) {
         return fences.getOrDefault(chunk, NO_FENCE);
     }
 
-    /** That of the chunk's newest keepalive that was taken. */
+    /** Returns the incarnation of the chunk's latest accepted keepalive, or 1 if there is none. */
     long chunkIncarnation(final int chunk) {
         return chunkIncarnations.getOrDefault(chunk, 1L);
     }
 
-    /** That with which the extent manager connected last. */
+    /** Returns the incarnation with which the extent manager last connected, or 1 if it has not. */
     long emIncarnation(final int em) {
         return emIncarnations.getOrDefault(em, 1L);
     }
 
-    /** The extent manager that connected last; 0: none did. */
+    /** Returns the ID of the extent manager that connected last, or 0 if none has. */
     int lastEm() {
         return lastEm;
     }

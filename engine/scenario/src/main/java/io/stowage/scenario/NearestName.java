@@ -5,17 +5,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Finds what somebody may have meant by a name that is not known, in a scenario or on the command line. */
+/** Suggests a known name for a misspelled one, in a scenario or on the command line. */
 public final class NearestName {
-    /** Nobody mistypes a name into one of this length, and to compare it would take long. */
+    /** Longer names get no hint: they are unlikely to be typos, and are slow to compare. */
     private static final int LONGEST = 64;
 
-    /** So much of a name is compared where some answer is needed; a pasted file would take seconds. */
+    /** {@link #of} compares only this many leading characters, because a pasted file would take seconds. */
     private static final int COMPARED = 256;
 
     private NearestName() {}
 
-    /** A hint to put behind an error, or nothing where no known name is near. */
+    /** Returns a "did you mean" suffix for an error message, or an empty string if no known name is close. */
     static String hint(final String name, final Collection<String> known) {
         if (name.length() > LONGEST) {
             return "";
@@ -33,10 +33,9 @@ public final class NearestName {
     }
 
     /**
-     * The nearest name.
+     * Returns the known name with the smallest edit distance to {@code name}.
      *
-     * @param known names, at least one.
-     * @return the one with the fewest letters to change.
+     * @param known at least one name.
      */
     public static String of(final String name, final List<String> known) {
         final String start = name.substring(0, Math.min(name.length(), COMPARED));
@@ -45,13 +44,13 @@ public final class NearestName {
                 .orElseThrow();
     }
 
-    /** The nearest name, if it is near enough to be meant: empty where none is. */
+    /** Returns the nearest known name if it is close enough to be a likely typo, or else an empty string. */
     public static String near(final String name, final List<String> known) {
         final String nearest = known.isEmpty() ? "" : of(name, known);
         return nearest.isEmpty() || distance(name, nearest) > Math.max(1, name.length() / 2) ? "" : nearest;
     }
 
-    /** How far two names are apart (Levenshtein): the least number of letters to insert, delete or replace. */
+    /** Returns the Levenshtein distance: the least number of characters to insert, delete or replace. */
     private static int distance(final String from, final String to) {
         int[] previous = new int[to.length() + 1];
         int[] current = new int[to.length() + 1];

@@ -3,7 +3,7 @@ package io.stowage.scenario;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Listings that come in pages, as one. */
+/** Runs paginated queries, returning either one page or all pages merged into one reply. */
 final class Paging {
     static final String AFTER = "after";
     static final String NEXT = "next";
@@ -31,7 +31,7 @@ final class Paging {
         return page(query, fields.with(AFTER, after).with(PAGE_SIZE, 0), exchange);
     }
 
-    /** The page that the fields ask for, without the rows that they filter out. */
+    /** Fetches the page that the fields request, and removes the rows that do not match their filter. */
     static ObjectNode page(final SchemaMessage query, final Fields fields, final Exchange exchange) {
         final RowFilter filter = new RowFilter(query, fields);
         final ObjectNode page = exchange.send(query, fields);

@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Finds the field of a request that the engine has refused. A reply has only a reason and two figures; where these fit several fields, none is named. */
+/**
+ * Identifies the request field that made the engine refuse a request. A reply has only a reason and two numbers; if
+ * these match several fields, none is named.
+ */
 final class RefusedField {
     static final String FIELD = "field";
 
@@ -27,7 +30,7 @@ final class RefusedField {
     private final long expected;
     private final long found;
 
-    /** A value of the request. The name of a list's entry ends in brackets. */
+    /** A scalar value in the request, with its enclosing object. The name of a list element ends in {@code []}. */
     private record Value(String path, String name, JsonNode json, JsonNode object) {
         long number() {
             return json.asLong(0);
@@ -50,7 +53,7 @@ final class RefusedField {
         while (item < items.size() && ReplyReader.isOk((ObjectNode) items.get(item))) {
             item++;
         }
-        // The reason and the figures of a reservation are those of its first refused item.
+        // A reservation's reply carries the reason and numbers of its first refused item.
         final String scope = item < items.size() ? "items[" + item + "]" : "";
         final RefusedField search = new RefusedField(reply, found);
         search.collect(scope, scope.isEmpty() ? request : request.get("items").get(item));
@@ -121,7 +124,7 @@ final class RefusedField {
         };
     }
 
-    /** The second mention of a chunk in one space class. */
+    /** Finds the second occurrence of the reported chunk within one space class. */
     private Optional<Value> duplicate() {
         final Set<List<String>> seen = new HashSet<>();
         return withFound(Set.of("chunk", "sources[]", "existing[]"))
@@ -132,7 +135,10 @@ final class RefusedField {
                 .findFirst();
     }
 
-    /** A size beyond the limit, a count and its bytes of which only one is zero, no extents, or more failed space than there is. */
+    /**
+     * Finds the cause of BAD_SIZE: a size over the limit, a count and its bytes of which only one is zero, zero
+     * extents, or more failed than total space.
+     */
     private Optional<Value> size() {
         return values.stream()
                 .filter(value -> switch (value.name()) {

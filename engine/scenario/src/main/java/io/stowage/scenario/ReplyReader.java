@@ -15,8 +15,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reply frames as JSON: {@code result} and {@code position} first, then what stands behind them, then the fields of the
- * reply under their names in the schema.
+ * Converts reply frames to JSON: {@code result} and {@code position}, then any error details, then the reply's fields
+ * under their schema names.
  */
 final class ReplyReader {
     static final String CLUSTER_HIGH = "clusterHigh";
@@ -52,7 +52,7 @@ final class ReplyReader {
         return reply.setAll(fields);
     }
 
-    /** The figure of the last reply. Its JSON has it only together with a reason. */
+    /** Returns the {@code found} value of the last reply, which the JSON includes only if there is a reason. */
     long lastFound() {
         return lastFound;
     }
@@ -65,7 +65,7 @@ final class ReplyReader {
         return ResultCode.OK.name().equals(result.stringValue());
     }
 
-    /** The fields that every reply has. */
+    /** Creates the JSON reply with the fields common to all replies. */
     private ObjectNode begin(final long expected, final long found) {
         final ResultCode result = header.result();
         final Reason reason = header.reason();
@@ -80,7 +80,10 @@ final class ReplyReader {
         return reply;
     }
 
-    /** Of a reservation: how chunks were sorted out matters where too few were left, and its places come extent by extent. */
+    /**
+     * Reformats an item of a reservation reply: keeps the filter statistics ({@code funnel}) only if the item failed,
+     * and groups its chunks by extent.
+     */
     private static void tellItem(final ObjectNode item) {
         if (isOk(item.get(RESULT))) {
             item.remove(FUNNEL);

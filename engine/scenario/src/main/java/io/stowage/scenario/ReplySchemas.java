@@ -17,7 +17,10 @@ import io.stowage.codecs.ReportSpaceReplyDecoder;
 import io.stowage.codecs.ReportSpaceRowsDecoder;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Describes what {@link ReplyReader} and {@link EventReader} write. The objects are open, because later versions add fields. */
+/**
+ * Builds the JSON Schemas for the output of {@link ReplyReader} and {@link EventReader}. They allow additional
+ * properties, because later versions add fields.
+ */
 final class ReplySchemas {
     private final SchemaComponents components;
 

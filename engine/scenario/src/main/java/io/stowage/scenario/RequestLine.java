@@ -15,9 +15,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A line that a client sends to a running server, as a request of its own. It is read and answered as in a scenario, with three differences:
- * what steers a test is refused; nothing is remembered of earlier lines; and {@code after} asks for one page of a listing, as in the schema.
- * What is wrong with it is told by a {@link ScenarioException}.
+ * A standalone JSON request to a running server. It has the format of a scenario line, with three differences: test
+ * directives are refused; no state is kept between requests; and {@code after} requests one page of a listing, as in
+ * the schema. An invalid request causes a {@link ScenarioException}.
  */
 public final class RequestLine {
     private static final String COMMAND = "command";
@@ -60,12 +60,12 @@ public final class RequestLine {
         }
     }
 
-    /** Reads a request, which may be spread over several lines of text. */
+    /** Parses a request, which may span several lines of text. */
     public static RequestLine parse(final String text) {
         return checked(() -> new RequestLine(ScenarioRunner.parse(text)));
     }
 
-    /** Reads the fields of a command whose name was given apart from them. */
+    /** Parses the fields of a command whose name is given separately, as in a URL. */
     public static RequestLine parse(final String name, final String text) {
         return checked(() -> {
             if (!(ScenarioRunner.parse(text) instanceof ObjectNode json)) {
@@ -78,7 +78,10 @@ public final class RequestLine {
         });
     }
 
-    /** Whether the name is that of a query rather than a command. Refuses any other name. */
+    /**
+     * Returns true for the name of a query and false for that of a command. Throws {@link ScenarioException} for any
+     * other name.
+     */
     public static boolean isQuery(final String name) {
         final SchemaMessage known = MESSAGES.get(name);
         return Templates.isQuery(
@@ -88,7 +91,7 @@ public final class RequestLine {
                                 .templateId());
     }
 
-    /** The fields of a known query that are lists. */
+    /** Returns the names of a known query's list-valued fields. */
     public static List<String> listsOf(final String query) {
         final SchemaMessage known = Objects.requireNonNull(MESSAGES.get(query), query);
         return Stream.concat(
@@ -97,24 +100,24 @@ public final class RequestLine {
                 .toList();
     }
 
-    /** A request that is JSON already. */
+    /** Validates a request that is already parsed as JSON. */
     public static RequestLine of(final ObjectNode json) {
         return checked(() -> new RequestLine(json));
     }
 
-    /** Of its message; of a whole report, that of the rows. */
+    /** Returns the template ID of the request's message; for {@code reportSpace}, that of ReportSpaceRows. */
     public int templateId() {
         return message.templateId();
     }
 
-    /** The role that it claims, or else the one that its command is for. */
+    /** Returns the role that the request specifies, or else its command's default role. */
     public Role role() {
         return checked(() -> fields.has(Exchange.ROLE)
                 ? fields.oneOf(Exchange.ROLE, Role.class)
                 : Sender.of(templateId()).role());
     }
 
-    /** The extent manager or chunk that it speaks for; 0: none. */
+    /** Returns the ID of the extent manager or chunk on whose behalf the request is sent, or 0 for none. */
     public int sender() {
         final String name = switch (Sender.of(templateId())) {
             case EXTENT_MANAGER -> Exchange.EM;
@@ -124,21 +127,21 @@ public final class RequestLine {
         return checked(() -> fields.uint32(Exchange.SENDER, fields.uint32(name, 0)));
     }
 
-    /** The space version that it names; 0: none. */
+    /** Returns the request's space version, or 0 if it has none. */
     public long version() {
         return checked(() -> fields.signed("version", 0));
     }
 
     /**
-     * Sends it and reads the reply.
+     * Sends the request and returns the reply.
      *
-     * @param role to stand in its frames, unless it claims another.
+     * @param role the role to put in its frames, unless the request specifies one.
      */
     public ObjectNode run(final Role role, final FrameTarget target) {
         return checked(() -> {
             final Fields sent = fields.has(Exchange.ROLE) ? fields : fields.with(Exchange.ROLE, role.name());
             final Exchange exchange = new Exchange(target);
-            // A page of the space is of all chunks, unless the line names one.
+            // A page of the space listing covers all chunks, unless the request specifies one.
             final ObjectNode reply = sent.has(Paging.AFTER)
                     ? Paging.page(message, sent.has(Exchange.CHUNK) ? sent : sent.with(Exchange.CHUNK, 0), exchange)
                     : command.step().run(sent, exchange);
@@ -149,7 +152,7 @@ public final class RequestLine {
         });
     }
 
-    /** Without the blanks and line ends that it came with. */
+    /** Returns the request as compact JSON on one line. */
     @Override
     public String toString() {
         return json.toString();

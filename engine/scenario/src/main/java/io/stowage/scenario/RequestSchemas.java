@@ -12,7 +12,7 @@ import io.stowage.codecs.wire.Protocol;
 import io.stowage.codecs.wire.Templates;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Describes what {@link RequestLine} and {@link FrameWriter} accept. */
+/** Builds the JSON Schemas for the input of {@link RequestLine} and {@link FrameWriter}. */
 final class RequestSchemas {
     private final SchemaComponents components;
 
@@ -62,7 +62,7 @@ final class RequestSchemas {
                 case Paging.AFTER ->
                     add(schema, field.name(), id("Asks for one page: 0, then the previous page's next", 0), false);
                 default -> {
-                    // A listing without a chunk is of all chunks.
+                    // In a listing, the chunk is an optional filter.
                     final boolean selects =
                             block.has(Paging.AFTER) && field.name().equals(Exchange.CHUNK);
                     add(schema, field.name(), value(field), field.isRequired() && !selects);
@@ -70,7 +70,7 @@ final class RequestSchemas {
             }
         }
         for (final SchemaBlock group : block.groups()) {
-            // An address cannot hold an empty list.
+            // Lists are optional in queries, because a URL cannot express an empty list.
             add(schema, group.name(), group(name, group), group.isRequired() && !isQuery);
         }
     }
@@ -122,7 +122,7 @@ final class RequestSchemas {
         if (field.kind() == SchemaField.Kind.NUMBER && field.maximum() != Long.MAX_VALUE) {
             schema.put("maximum", field.maximum());
         }
-        // Not the keyword 'default': some generators then make the field mandatory.
+        // Avoid the keyword 'default', which makes some generators treat the field as mandatory.
         if (!field.isRequired() && !field.isOptional()) {
             if (field.kind() == SchemaField.Kind.NAME_OF_VALUE && field.values().containsValue(0L)) {
                 schema.put("description", field.description() + ". Default: " + field.nameOf(0));

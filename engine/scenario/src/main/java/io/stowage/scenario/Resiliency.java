@@ -4,10 +4,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How the segments of an extent protect it.
+ * The redundancy scheme of an extent: replication or erasure coding.
  *
- * @param replicas of the extent; 0: erasure coded.
- * @param ecData   k of EC(k,m); 0: replicated.
+ * @param replicas the number of replicas; 0 if erasure coded.
+ * @param ecData k of EC(k,m); 0 if replicated.
  * @param ecParity m of EC(k,m).
  */
 record Resiliency(short replicas, short ecData, short ecParity) {

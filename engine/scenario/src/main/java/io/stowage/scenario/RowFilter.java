@@ -24,7 +24,7 @@ final class RowFilter {
         }
     }
 
-    /** The fields by which the rows of a listing can be selected. */
+    /** Returns the fields by which the query's rows can be filtered. Only the chunk listing has any. */
     static List<SchemaField> fieldsOf(final SchemaMessage query) {
         return query.templateId() != ChunksQueryDecoder.TEMPLATE_ID
                 ? List.of()
@@ -33,7 +33,7 @@ final class RowFilter {
                         .toList();
     }
 
-    /** The length of a row in a frame. */
+    /** Returns the encoded length of one row of the chunk listing. */
     static int rowBytes() {
         return ROW.length();
     }

@@ -9,15 +9,15 @@ import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A command that a line may give: every message of the schema that a client sends. Only what needs more than its own fields has code
- * of its own, in {@link SpecialCommands} and {@link HostCommands}.
+ * A command that a scenario line can run. One is derived from each client message in the schema; those that need custom
+ * code are in {@link SpecialCommands} and {@link HostCommands}.
  *
- * @param name   as the line has it: that of the schema, a small letter first; a query without its "Query".
- * @param fields that it may have.
- * @param step   encodes, sends, reads the reply.
+ * @param name the schema name with a lower-case initial and without the suffix "Query".
+ * @param fields the permitted field names.
+ * @param step encodes and sends the command, and reads the reply.
  */
 record ScenarioCommand(String name, Set<String> fields, Step step) {
-    /** How a command is run. */
+    /** Runs a command and returns its JSON reply. */
     @FunctionalInterface
     interface Step {
         ObjectNode run(Fields fields, Exchange exchange);
@@ -25,7 +25,7 @@ record ScenarioCommand(String name, Set<String> fields, Step step) {
 
     private static final String QUERY = "Query";
 
-    /** Every command, by its name. */
+    /** Returns all commands by name. */
     static Map<String, ScenarioCommand> all() {
         final Map<String, ScenarioCommand> commands = new HashMap<>();
         for (final SchemaMessage message : SchemaMessage.all().values()) {
@@ -39,7 +39,7 @@ record ScenarioCommand(String name, Set<String> fields, Step step) {
         return Map.copyOf(commands);
     }
 
-    /** The name of a message in a line. */
+    /** Returns a message's name in JSON: with a lower-case initial and without the suffix "Query". */
     static String nameOf(final SchemaMessage message) {
         final String name = message.name();
         final String bare =
@@ -47,7 +47,7 @@ record ScenarioCommand(String name, Set<String> fields, Step step) {
         return Character.toLowerCase(bare.charAt(0)) + bare.substring(1);
     }
 
-    /** A command with the fields of a message, and those that all have. */
+    /** Creates a command that accepts the message's fields and those common to all commands. */
     static ScenarioCommand of(final String name, final SchemaMessage message, final Step step) {
         final Set<String> fields = new HashSet<>(Exchange.FIELDS);
         fields.addAll(Shorthand.names(message.body()));
@@ -55,18 +55,18 @@ record ScenarioCommand(String name, Set<String> fields, Step step) {
         if (Sender.of(message.templateId()) == Sender.EXTENT_MANAGER) {
             fields.add(Exchange.EM);
         } else if (message.templateId() == RegisterChunkDecoder.TEMPLATE_ID) {
-            // The id that it had, which travels as its sender.
+            // The chunk's previous ID, which is sent in the sender field.
             fields.add(Exchange.CHUNK);
         }
         return new ScenarioCommand(name, Set.copyOf(fields), step);
     }
 
-    /** The same command, run in another way. */
+    /** Returns a copy that runs a different step. */
     ScenarioCommand with(final Step other) {
         return new ScenarioCommand(name, fields, other);
     }
 
-    /** The same command with one more field. */
+    /** Returns a copy that accepts one more field. */
     ScenarioCommand and(final String field) {
         final Set<String> more = new HashSet<>(fields);
         more.add(field);

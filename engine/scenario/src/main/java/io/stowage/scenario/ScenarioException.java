@@ -1,6 +1,6 @@
 package io.stowage.scenario;
 
-/** A line of a scenario that cannot be run, or an expectation that does not hold: one line naming which and why. */
+/** Reports a scenario line that cannot be run, or a failed expectation, in a one-line message. */
 public final class ScenarioException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -13,19 +13,22 @@ public final class ScenarioException extends RuntimeException {
         field = "";
     }
 
-    /** Of a line that stands alone, and needs no number. */
+    /** Creates the exception for a standalone request, without a line number in the message. */
     ScenarioException(final BadLine wrong) {
         super(wrong.text());
         line = 1;
         field = wrong.field();
     }
 
-    /** The field of a request that is wrong, as in {@code rows[3].bytes}; empty if there is no single one. */
+    /**
+     * Returns the path of the invalid request field, such as {@code rows[3].bytes}; empty if no single field is at
+     * fault.
+     */
     public String field() {
         return field;
     }
 
-    /** Which line of the scenario: from 1. */
+    /** Returns the 1-based line number in the scenario. */
     public int line() {
         return line;
     }

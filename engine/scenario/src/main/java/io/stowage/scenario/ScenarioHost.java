@@ -3,38 +3,44 @@ package io.stowage.scenario;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** What only an engine in this process offers a scenario: the part of the host. Called from one thread. */
+/**
+ * A scenario target that also gives control over the engine's log, clock and restarts. Only an in-process engine can
+ * provide this. Called from one thread.
+ */
 public interface ScenarioHost extends ScenarioTarget {
-    /** Starts the log otherwise than usual: false if the log has begun already. */
+    /**
+     * Starts the log with the given cluster ID and seed instead of the defaults. Returns false if the log has already
+     * started.
+     */
     boolean start(long clusterHigh, long clusterLow, long seed);
 
     /**
-     * Sends one command or query over a session of one's choice; otherwise as {@link #exchange(MutableDirectBuffer, int)}.
+     * Sends a command or query on the given session, like {@link #exchange(MutableDirectBuffer, int)}.
      *
-     * @param sessionId of the sender; 0: the host itself.
-     * @param frame     from offset 0.
+     * @param sessionId the sender's session; 0 for the host itself.
+     * @param frame the frame, from offset 0.
      * @return the reply frame; valid until the next call.
      */
     DirectBuffer exchange(long sessionId, MutableDirectBuffer frame, int length);
 
     /**
-     * Appends an entry of the host, which has no reply.
+     * Appends a host entry that has no reply.
      *
-     * @param frame from offset 0.
+     * @param frame the frame, from offset 0.
      */
     void append(MutableDirectBuffer frame, int length);
 
-    /** Lets time pass without a tick of the log. */
+    /** Advances the clock without appending a tick to the log. */
     void pass(long millis);
 
     /**
-     * Closes the engine and builds it anew, as a process does that starts again.
+     * Simulates a process restart by closing the engine and rebuilding its state.
      *
-     * @param fromSnapshot whether from a snapshot and the entries behind it, not from the whole log.
-     * @return empty, or what went wrong: one clause.
+     * @param fromSnapshot whether to load a snapshot and replay the later entries, instead of replaying the whole log.
+     * @return an empty string on success, or a short description of the failure.
      */
     String restart(boolean fromSnapshot);
 
-    /** Recomputes every sum that is kept incrementally; an exception of the engine says which does not agree. */
+    /** Recomputes every incrementally maintained sum. The engine throws an exception that names any mismatch. */
     void verify();
 }

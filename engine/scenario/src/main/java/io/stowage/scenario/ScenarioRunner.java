@@ -31,13 +31,13 @@ public final class ScenarioRunner {
     static final long DEFAULT_STEP_MS = 1_000;
     static final long LONGEST_TICK_MS = 366L * 86_400_000;
 
-    /** As many as the longest tick has at the usual step. */
+    /** The most ticks that one line may generate: the longest duration at the default step. */
     private static final long MAX_TICKS = LONGEST_TICK_MS / DEFAULT_STEP_MS;
 
-    /** An expectation is as deep as a reply, and no line is deeper than ten. */
+    /** The limit on JSON nesting. No valid line, including an expectation, is deeper than ten levels. */
     private static final int MAX_DEPTH = 32;
 
-    /** Names and values of a line. Those of 16,384 items, the most that a list may have, are half as many. */
+    /** The limit on JSON tokens in a line. The longest permitted list, of 16,384 items, needs half as many. */
     private static final long MAX_TOKENS = 1_000_000;
 
     private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
@@ -51,7 +51,7 @@ public final class ScenarioRunner {
             .build();
     private static final Map<String, ScenarioCommand> COMMANDS = ScenarioCommand.all();
 
-    /** Said twice in a row, one of these is a message that came twice. */
+    /** Commands for which an identical consecutive line is sent as a duplicate, with the same correlation ID. */
     private static final Set<String> DELTAS = Set.of("spaceDelta", "updateProvision", "removeExtents");
 
     private final ScenarioTarget target;
@@ -62,16 +62,16 @@ public final class ScenarioRunner {
     private int line;
 
     /**
-     * A runner that has run nothing yet.
+     * Creates a runner.
      *
-     * @param target that answers; stays open.
+     * @param target answers the commands; the runner does not close it.
      */
     public ScenarioRunner(final ScenarioTarget target) {
         this.target = target;
         exchange = new Exchange(target);
     }
 
-    /** Every command that a line may give: by name, the fields that it may have. */
+    /** Returns the permitted field names of each command, by command name. */
     public static Map<String, Set<String>> fieldsByCommand() {
         final Map<String, Set<String>> fields = new TreeMap<>();
         COMMANDS.forEach((name, command) -> fields.put(name, command.fields()));
@@ -81,10 +81,10 @@ public final class ScenarioRunner {
     /**
      * Runs all lines.
      *
-     * @param replies to write to; flushed after every line.
-     * @return lines that were read, empty ones included.
-     * @throws IOException       if reading or writing fails.
-     * @throws ScenarioException at the first line that is wrong or whose expectation does not hold.
+     * @param replies receives the replies; flushed after every line.
+     * @return the number of lines read, including empty ones.
+     * @throws IOException if reading or writing fails.
+     * @throws ScenarioException at the first invalid line or failed expectation.
      */
     public int run(final Reader scenario, final Writer replies) throws IOException {
         final Lines lines = new Lines(scenario);
@@ -176,7 +176,7 @@ public final class ScenarioRunner {
         throw new BadLine("a line needs 'command', 'tick', 'restart', 'verify', 'expect' or 'comment', found " + json);
     }
 
-    /** The command that a line names. */
+    /** Looks up the command that a line names. Throws {@link BadLine} if it is unknown. */
     static ScenarioCommand commandOf(final JsonNode json) {
         final JsonNode name = json.get("command");
         final ScenarioCommand command = name.isString() ? COMMANDS.get(name.stringValue()) : null;
@@ -195,7 +195,7 @@ public final class ScenarioRunner {
         return command.step().run(fields, exchange);
     }
 
-    /** Time passes as a server lets it pass, tick by tick; a longer step is a pause of the server. */
+    /** Advances time in ticks, as a server does. A step longer than the default simulates a server pause. */
     private ObjectNode tick(final Fields fields) {
         final long millis = fields.number("tick", 0, LONGEST_TICK_MS);
         final long stepMs = fields.number("step", 1, LONGEST_TICK_MS, DEFAULT_STEP_MS);
@@ -207,7 +207,7 @@ public final class ScenarioRunner {
         return Exchange.done(target).put("time", target.timestampMs());
     }
 
-    /** The process ends and starts again; the same log must give the same state. */
+    /** Restarts the engine, and checks that it recovers the same state. */
     private ObjectNode restart(final Fields fields) {
         final String from = fields.text("restart");
         if (!from.equals("log") && !from.equals("snapshot")) {

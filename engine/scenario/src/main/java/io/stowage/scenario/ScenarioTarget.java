@@ -1,18 +1,18 @@
 package io.stowage.scenario;
 
-/** What answers a scenario: an engine in this process, or a running server. Called from one thread. */
+/** The system against which a scenario runs: an in-process engine or a running server. Called from one thread. */
 public interface ScenarioTarget extends FrameTarget, AutoCloseable {
     /**
-     * Lets time pass.
+     * Advances time by {@code millis}; with a real server, waits that long.
      *
-     * @param stepMs from one tick of the log to the next, milliseconds.
+     * @param stepMs the interval between tick entries in the log.
      */
     void tick(long millis, long stepMs);
 
-    /** Where the log stands: position after the newest entry known, bytes. */
+    /** Returns the log position after the latest known entry, in bytes. */
     long position();
 
-    /** What time it is by the log's clock: milliseconds since 1970. */
+    /** Returns the time of the log's clock, in epoch milliseconds. */
     long timestampMs();
 
     @Override

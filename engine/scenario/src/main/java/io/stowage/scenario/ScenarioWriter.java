@@ -25,8 +25,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Logs as scenarios: the inverse of {@link ScenarioRunner}. Run on a fresh engine the lines make the same entries at the same
- * positions and times, but for correlation ids that do not matter.
+ * Converts a log to a scenario; the inverse of {@link ScenarioRunner}. On a new engine, the lines produce the same
+ * entries at the same positions and times, except for correlation IDs that have no effect.
  */
 public final class ScenarioWriter {
     private final FrameCapture capture = new FrameCapture();
@@ -35,10 +35,10 @@ public final class ScenarioWriter {
     private ScenarioWriter() {}
 
     /**
-     * Writes a log as a scenario.
+     * Converts a log to scenario lines.
      *
-     * @param log from its ClusterStart on, by growing positions; gaps between them are closed.
-     * @throws IllegalArgumentException if no scenario can express an entry; {@link #canExpress} tells before.
+     * @param log the entries in ascending position, starting with ClusterStart; gaps in the positions are closed.
+     * @throws IllegalArgumentException if a scenario cannot express an entry; {@link #canExpress} filters those out.
      */
     public static List<String> write(final List<LogEntry> log) {
         final ScenarioWriter writer = new ScenarioWriter();
@@ -65,7 +65,7 @@ public final class ScenarioWriter {
         return lines;
     }
 
-    /** Which entries a scenario can express: all that follow the schema, but not frames that are cut or lie. */
+    /** Returns the entries that a scenario can express, omitting truncated and malformed frames. */
     public static List<LogEntry> canExpress(final List<LogEntry> log) {
         final ScenarioWriter writer = new ScenarioWriter();
         return log.stream().filter(entry -> writer.line(entry).isPresent()).toList();
@@ -85,7 +85,7 @@ public final class ScenarioWriter {
             putCluster(line, entry.frame());
         }
         if (!capture.makes(line.toString(), entry.frame())) {
-            // Most commands say by themselves who sends them; this one comes from somebody else.
+            // The sender may differ from the one that the command implies, so retry with an explicit sender.
             if (isHost || !capture.makes(withSender(line, entry.frame()), entry.frame())) {
                 return Optional.empty();
             }
@@ -145,13 +145,13 @@ public final class ScenarioWriter {
                 BitSet.valueOf(bits).stream().forEach(rows::add);
             }
             default -> {
-                // It says what the schema says.
+                // Other messages need no conversion.
             }
         }
         return line;
     }
 
-    /** An extent manager or a chunk, and which of its lives. */
+    /** Adds the extent manager's ID, and the incarnation of an extent manager or chunk, to a line. */
     private static void putSender(final int templateId, final ObjectNode line, final DirectBuffer frame) {
         if (!isHost(templateId)) {
             final Sender sender = Sender.of(templateId);
@@ -184,7 +184,10 @@ public final class ScenarioWriter {
         return line;
     }
 
-    /** Says in words what most fences are, so that lines can be taken out by hand. */
+    /**
+     * Replaces a numeric fence with "none" or "last" where possible, so that the scenario still works if lines are
+     * deleted by hand.
+     */
     private static void sayFence(final ObjectNode line, final Acks acks) {
         final long fence = line.get("fence").longValue();
         if (fence == Memory.NO_FENCE) {

@@ -8,14 +8,14 @@ import uk.co.real_logic.sbe.ir.Signal;
 import uk.co.real_logic.sbe.ir.Token;
 
 /**
- * The fields of a message, or of an entry of a group, and the groups behind them.
+ * Describes the fixed fields of an SBE message or group entry, and the groups that follow them.
  *
- * @param name       of the message or group.
- * @param description for the OpenAPI description.
- * @param length     of the fields, bytes.
+ * @param name the name of the message or group.
+ * @param description the text for the OpenAPI description.
+ * @param length the encoded length of the fields, in bytes.
  * @param isRequired whether a line must have the group.
- * @param fields     without the header of a message, in the order of JSON.
- * @param groups     in the order of the frame.
+ * @param fields the fields in JSON order, without the message's header.
+ * @param groups the groups in wire order.
  */
 record SchemaBlock(
         String name,
@@ -27,9 +27,9 @@ record SchemaBlock(
     private static final Set<String> HEADERS = Set.of("CommandHeader", "ReplyHeader");
 
     /**
-     * Reads what the schema says.
+     * Builds a block from the schema's tokens.
      *
-     * @param tokens from its first one to its last.
+     * @param tokens all tokens of the message or group, including its begin and end tokens.
      */
     static SchemaBlock of(final String path, final List<Token> tokens) {
         final Token block = tokens.getFirst();
@@ -57,7 +57,7 @@ record SchemaBlock(
                 List.copyOf(groups));
     }
 
-    /** Entries of one field each are a plain list in JSON. */
+    /** Returns whether each entry has a single field, so that JSON shows the group as a list of scalars. */
     boolean isPlainList() {
         return fields.size() == 1 && groups.isEmpty();
     }

@@ -23,7 +23,7 @@ final class SchemaComponents {
         return reference(name);
     }
 
-    /** Of any field but a composite. */
+    /** Returns the JSON Schema of a field, which must not be a composite. */
     ObjectNode value(final SchemaField field) {
         final ObjectNode schema = switch (field.kind()) {
             case NUMBER -> integer(field);
@@ -62,7 +62,7 @@ final class SchemaComponents {
         return type("array").put("description", description).set("items", entry);
     }
 
-    /** The rows of ChunksReply are ChunksReplyRow. */
+    /** Returns the type name for a group's entries, such as ChunksReplyRow for the rows of ChunksReply. */
     static String entryName(final String parent, final SchemaBlock group) {
         return parent + capitalised(group.name()).replaceFirst("s$", "");
     }

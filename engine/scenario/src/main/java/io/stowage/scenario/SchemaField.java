@@ -12,20 +12,20 @@ import uk.co.real_logic.sbe.ir.Signal;
 import uk.co.real_logic.sbe.ir.Token;
 
 /**
- * A field of a message, or of an entry of a group.
+ * Describes a field of an SBE message or group entry.
  *
- * @param name       in the schema, and in JSON.
- * @param description for the OpenAPI description.
- * @param token      of its type.
- * @param kind       what its value looks like in JSON.
- * @param offset     from the start of its block, bytes.
- * @param length     of the value, bytes.
- * @param type       of the number behind it.
- * @param isOptional whether the schema has a number for "not sent".
- * @param isRequired whether a line must have it.
- * @param values     of an enumeration.
- * @param meanings   of those values.
- * @param members    of a composite.
+ * @param name the name in the schema and in JSON.
+ * @param description the text for the OpenAPI description.
+ * @param token the token of the field's type.
+ * @param kind the JSON representation.
+ * @param offset the offset in its block, in bytes.
+ * @param length the encoded length, in bytes.
+ * @param type the underlying primitive type.
+ * @param isOptional whether the schema has a null value for the field.
+ * @param isRequired whether a line must have the field.
+ * @param values an enumeration's numeric values, by name.
+ * @param meanings an enumeration's descriptions, by name.
+ * @param members the fields of a composite.
  */
 record SchemaField(
         String name,
@@ -40,7 +40,7 @@ record SchemaField(
         Map<String, Long> values,
         Map<String, String> meanings,
         List<SchemaField> members) {
-    /** What a value looks like in JSON. */
+    /** The JSON representation of a field. */
     enum Kind {
         NUMBER,
         TEXT,
@@ -51,9 +51,9 @@ record SchemaField(
     }
 
     /**
-     * Reads what the schema says.
+     * Builds a field from the schema's tokens.
      *
-     * @param path of the block that it stands in.
+     * @param path the path of the enclosing block.
      */
     static SchemaField of(final String path, final Token field, final List<Token> tokens) {
         final String name = field.name();
@@ -88,7 +88,9 @@ record SchemaField(
         return descriptionOf(token);
     }
 
-    /** The smallest number that a line may give. A set of 64 bits is a signed number in JSON. */
+    /**
+     * Returns the smallest value that a line may give. Checksums and the bit set of widths are signed numbers in JSON.
+     */
     long minimum() {
         return switch (type) {
             case UINT8, UINT16, UINT32 -> 0;
@@ -98,22 +100,22 @@ record SchemaField(
         };
     }
 
-    /** The largest number that a line may give. */
+    /** Returns the largest value that a line may give. */
     long maximum() {
         return type == PrimitiveType.UINT64 ? Long.MAX_VALUE : type.maxValue().longValue();
     }
 
-    /** The value if nothing was said. */
+    /** Returns the value that is encoded if a line omits the field. */
     long otherwise() {
         return isOptional ? type.nullValue().longValue() : Shorthand.otherwise(name);
     }
 
-    /** Number of a name that the enumeration has. */
+    /** Returns the numeric value of an enumeration constant. */
     long numberOf(final String value) {
         return Objects.requireNonNull(values.get(value), value);
     }
 
-    /** Name of a number of the enumeration. */
+    /** Returns the name of the enumeration constant with this numeric value. */
     String nameOf(final long number) {
         for (final Map.Entry<String, Long> value : values.entrySet()) {
             if (value.getValue() == number) {

@@ -8,13 +8,13 @@ import java.util.Objects;
 import uk.co.real_logic.sbe.ir.Ir;
 import uk.co.real_logic.sbe.ir.IrDecoder;
 
-/** The schema's own description of its messages, for whatever shows or reads them by name. */
+/** Loads the SBE schema's intermediate representation (IR), for code that reads or prints messages by field name. */
 public final class SchemaIr {
     private static final String SCHEMA = "/io/stowage/codecs/stowage-schema.sbeir";
 
     private SchemaIr() {}
 
-    /** Reads the schema that is a part of this program. */
+    /** Reads the schema from the class path. */
     public static Ir read() {
         try (InputStream in = Objects.requireNonNull(MessageHeaderDecoder.class.getResourceAsStream(SCHEMA));
                 IrDecoder decoder = new IrDecoder(ByteBuffer.wrap(in.readAllBytes()))) {

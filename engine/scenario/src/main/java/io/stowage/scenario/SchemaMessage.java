@@ -7,10 +7,9 @@ import java.util.stream.Collectors;
 import uk.co.real_logic.sbe.ir.Token;
 
 /**
- * A message as the schema describes it: what is added there needs no code here.
+ * Describes a message of the SBE schema. It is read at run time, so new messages and fields need no code here.
  *
- * @param templateId of the message.
- * @param body       its fields and groups.
+ * @param body the message's fields and groups.
  */
 record SchemaMessage(int templateId, SchemaBlock body) {
     private static final Map<Integer, SchemaMessage> ALL = read();

@@ -7,7 +7,7 @@ import io.stowage.codecs.SetLicenceDecoder;
 import io.stowage.codecs.SetMemberListDecoder;
 import io.stowage.codecs.wire.Templates;
 
-/** For whom a line speaks that does not say so. */
+/** The kind of client that sends a message, unless the scenario line specifies a role. */
 enum Sender {
     OPERATOR(Role.OPERATOR),
     EXTENT_MANAGER(Role.EXTENT_MANAGER),
@@ -24,7 +24,7 @@ enum Sender {
         return role;
     }
 
-    /** Who sends a message. */
+    /** Returns the default sender of a message type. */
     static Sender of(final int templateId) {
         return switch (templateId) {
             case KeepAliveDecoder.TEMPLATE_ID, DiskGoneDecoder.TEMPLATE_ID -> CHUNK;

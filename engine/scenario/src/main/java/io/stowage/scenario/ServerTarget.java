@@ -6,8 +6,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A running server, through an operator's session that may act for extent managers and chunks. Its log keeps its own time:
- * a tick of the scenario waits as long.
+ * Runs scenarios against a real server, through an operator session that may act for extent managers and chunks. The
+ * server has its own clock, so a tick line waits in real time.
  */
 public final class ServerTarget implements ScenarioTarget {
     private static final long POLL_INTERVAL_MS = 10;
@@ -16,9 +16,9 @@ public final class ServerTarget implements ScenarioTarget {
     private final BlockingOperator operator;
 
     /**
-     * Runs against a server.
+     * Creates the target.
      *
-     * @param operator connected; closed with this target.
+     * @param operator a connected client, which is closed with this target.
      */
     public ServerTarget(final BlockingOperator operator) {
         this.operator = operator;

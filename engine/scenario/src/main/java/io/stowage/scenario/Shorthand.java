@@ -13,14 +13,17 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Where lines and replies say it in another way than the schema: what may be left out, {@code "ec":"4+2"}, the tiers of a keepalive, and sets of widths. */
+/**
+ * Defines how the JSON form differs from the SBE schema: optional fields, {@code "ec":"4+2"}, the tiers of a keepalive,
+ * and sets of widths.
+ */
 final class Shorthand {
     static final String EC = "ec";
     static final String EC_DATA = "ecData";
     static final String EC_PARITY = "ecParity";
     static final String REPLICAS = "replicas";
 
-    /** Of the extents that a report is about: a set of bits in the schema, a list in a line. */
+    /** The field with the extent widths of a report: a bit set in the schema, a list in JSON. */
     static final String WIDTHS = "widths";
 
     private static final String TIER = "tier";
@@ -30,8 +33,8 @@ final class Shorthand {
     static final List<String> PRIORITIES = Fields.namesOf(Priority.class);
 
     /**
-     * What a line must say: by name, or by name within its message. All else may be left out, so that lines which were written before
-     * a field was added stay good.
+     * The required fields, by plain or message-qualified name. All others are optional, so that existing scenarios stay
+     * valid when a field is added.
      */
     private static final Set<String> REQUIRED = Set.of(
             "chunk",
@@ -80,10 +83,10 @@ final class Shorthand {
             "RemoveExtents.rows.bytes",
             "RemoveExtents.rows.segments");
 
-    /** Counts that nobody means to be zero. */
+    /** Fields that default to 1, because 0 makes no sense for them. */
     private static final Set<String> ONE_IF_LEFT_OUT = Set.of("extents", "firstNewChunk");
 
-    /** What an object is about stands first. */
+    /** The identifying fields, which come first in a JSON object, in this order. */
     private static final List<String> FIRST = List.of(
             "result",
             "chunk",
@@ -119,13 +122,13 @@ final class Shorthand {
         return ONE_IF_LEFT_OUT.contains(name) ? 1 : 0;
     }
 
-    /** Where a field stands among the others of its object. */
+    /** Returns the sort key of a field within its JSON object. */
     static int rank(final String name) {
         final int place = FIRST.indexOf(name);
         return place < 0 ? FIRST.size() : place;
     }
 
-    /** The names that an object may have. */
+    /** Returns the JSON field names that are permitted for a block. */
     static Set<String> names(final SchemaBlock block) {
         final Set<String> names = new TreeSet<>();
         block.fields().forEach(field -> names.add(field.name()));
@@ -136,7 +139,7 @@ final class Shorthand {
         return names;
     }
 
-    /** An object with the fields of the schema. */
+    /** Converts the shorthands {@code widths} and {@code ec} to their schema fields. */
     static Fields expand(final Fields given) {
         final Fields fields = given.has(WIDTHS) ? given.with(WIDTHS, given.bits(WIDTHS)) : given;
         if (!fields.has(EC)) {
@@ -146,7 +149,7 @@ final class Shorthand {
         return fields.with(REPLICAS, 0).with(EC_DATA, resiliency.ecData()).with(EC_PARITY, resiliency.ecParity());
     }
 
-    /** The tiers of a keepalive as rows: a line has them by name. */
+    /** Converts a keepalive's {@code tiers} object, keyed by tier name, to the schema's rows. */
     static List<Fields> tiers(final Fields keepAlive, final SchemaBlock group) {
         final List<Fields> rows = new ArrayList<>();
         final List<String> names = Fields.namesOf(Tier.class);
@@ -167,7 +170,7 @@ final class Shorthand {
         return rows;
     }
 
-    /** Says the fields of the schema in the way of a line. */
+    /** Converts schema fields to the shorthands {@code ec} and {@code widths}, in place. */
     static void shorten(final ObjectNode object) {
         if (object.has(EC_DATA) || object.has(EC_PARITY)) {
             final long data = take(object, EC_DATA);
@@ -198,7 +201,7 @@ final class Shorthand {
         return tiers;
     }
 
-    /** NORMAL: thinUsedNormal. */
+    /** Returns the schema's field name for a priority, such as thinUsedNormal for NORMAL. */
     private static String thinUsed(final String priority) {
         return THIN_USED + priority.charAt(0) + priority.substring(1).toLowerCase(Locale.ROOT);
     }

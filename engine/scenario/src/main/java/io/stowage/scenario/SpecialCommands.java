@@ -16,7 +16,7 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Commands that use what the lines before have told, or that are several messages. */
+/** Scenario commands that depend on earlier lines, or that send several messages. */
 final class SpecialCommands {
     static final String REPORT_SPACE = "reportSpace";
 
@@ -48,7 +48,7 @@ final class SpecialCommands {
                         .and(Shorthand.WIDTHS));
     }
 
-    /** Space of one chunk, or of all for 0. */
+    /** Queries the space of one chunk, or of all chunks if {@code chunk} is 0. */
     static ObjectNode space(final Exchange exchange, final Fields fields, final int chunk) {
         return Paging.all(
                 SchemaMessage.of(SpaceQueryDecoder.TEMPLATE_ID),
@@ -95,7 +95,9 @@ final class SpecialCommands {
         return fields.number(FENCE, Memory.NO_FENCE, Long.MAX_VALUE);
     }
 
-    /** A full report: begin, rows in fragments, end; the first that is refused ends it. */
+    /**
+     * Sends a full space report as a begin message, fragments of rows and an end message. Stops at the first refusal.
+     */
     private static ObjectNode reportSpace(final Fields fields, final Exchange exchange) {
         final SchemaMessage fragment = SchemaMessage.of(ReportSpaceRowsDecoder.TEMPLATE_ID);
         fields.required(ROWS);

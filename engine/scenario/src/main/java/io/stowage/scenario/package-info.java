@@ -1,9 +1,9 @@
 /**
- * Scenario files: JSON Lines, one command a line, run in order against an engine in this process or a running server.
+ * Scenario files: JSON Lines with one command per line, run in order against an in-process engine or a running server.
  *
- * <p>The one form that tests, bug reports and documentation share. Called by the command line and by tests; {@link
- * io.stowage.scenario.ScenarioRunner} is the way in, {@link io.stowage.scenario.ScenarioTarget} the seam to what
- * answers. {@link io.stowage.scenario.RequestLine} is one line by itself, for JSON over HTTPS.
+ * <p>Tests, bug reports and the manual share this format. {@link io.stowage.scenario.ScenarioRunner} is the entry
+ * point, and {@link io.stowage.scenario.ScenarioTarget} abstracts the engine or server.
+ * {@link io.stowage.scenario.RequestLine} runs a single line, for JSON over HTTPS.
  */
 @NullMarked
 package io.stowage.scenario;

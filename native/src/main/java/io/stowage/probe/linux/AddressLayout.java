@@ -1,8 +1,8 @@
 package io.stowage.probe.linux;
 
 /**
- * What rtnetlink tells of an address: {@code struct ifaddrmsg}, then attributes. Source: {@code
- * include/uapi/linux/if_addr.h}.
+ * The layout of an rtnetlink address message: {@code struct ifaddrmsg}, then attributes. Source:
+ * {@code include/uapi/linux/if_addr.h}.
  *
  * <pre>
  *   0            1               2           3           4                8
@@ -12,16 +12,16 @@ package io.stowage.probe.linux;
  * </pre>
  */
 final class AddressLayout {
-    /** {@code ifa_prefixlen}: bits of the network. */
+    /** {@code ifa_prefixlen}: the length of the network prefix, in bits. */
     static final int IFA_PREFIXLEN_OFFSET = 1;
-    /** {@code ifa_index}: the card's number. */
+    /** {@code ifa_index}: the interface index. */
     static final int IFA_INDEX_OFFSET = 4;
     /** {@code sizeof(struct ifaddrmsg)}. */
     static final int HEADER_BYTES = IFA_INDEX_OFFSET + Integer.BYTES;
 
-    /** {@code IFA_ADDRESS}: the address; of a link between two points, the other end's. */
+    /** The interface's address; on a point-to-point link, the peer's. */
     static final int IFA_ADDRESS = 1;
-    /** {@code IFA_LOCAL}: the card's own address, where the two may differ. */
+    /** The interface's own address, where it may differ from {@code IFA_ADDRESS}. */
     static final int IFA_LOCAL = 2;
 
     private AddressLayout() {}

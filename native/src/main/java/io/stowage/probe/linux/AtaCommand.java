@@ -23,7 +23,7 @@ import java.util.HexFormat;
  * </pre>
  */
 public enum AtaCommand {
-    /** CHECK POWER MODE, which does not spin a disk up. Answers in registers. */
+    /** CHECK POWER MODE, which does not spin a disk up. The result is in the registers. */
     CHECK_POWER_MODE(0xe5, 0, 0, false),
     /** IDENTIFY DEVICE. */
     IDENTIFY(0xec, 0, 0, true),
@@ -31,7 +31,7 @@ public enum AtaCommand {
     SMART_DATA(0xb0, 0xd0, 0xc24f00, true),
     /** SMART READ THRESHOLDS. */
     SMART_THRESHOLDS(0xb0, 0xd1, 0xc24f01, true),
-    /** SMART RETURN STATUS. Answers in registers. */
+    /** SMART RETURN STATUS. The result is in the registers. */
     SMART_STATUS(0xb0, 0xda, 0xc24f00, false),
     /** READ LOG EXT of log 0: how many pages each log has. */
     LOG_DIRECTORY(0x2f, 0, 0, true),
@@ -48,7 +48,7 @@ public enum AtaCommand {
     private static final int READ_COUNT_SECTORS = 0x0e;
     private static final int SECTOR_BYTES = 512;
     private static final int SENSE_BYTES = 32;
-    // The kernel resets a disk that misses this, so it is long. Callers stop waiting much sooner.
+    // Long, because the kernel resets a disk that exceeds this timeout. Callers stop waiting much sooner.
     private static final int TIMEOUT_MS = 60_000;
 
     private final int code;
@@ -64,11 +64,11 @@ public enum AtaCommand {
     }
 
     /**
-     * Sends the command by {@code SG_IO}, and blocks for as long as the disk takes.
+     * Sends the command by {@code SG_IO}, and blocks until the disk responds.
      *
      * @param device a node such as {@code /dev/sda}
-     * @return the disk's sector, or the sense data of a command that answers in registers
-     * @throws IOException if the kernel, the adapter or the disk refuses
+     * @return the data sector, or the sense data for a command whose result is in the registers
+     * @throws IOException if the kernel, the adapter or the disk rejects the command
      */
     public byte[] sendTo(final Path device) throws IOException {
         try (OpenFile file = OpenFile.open(device, OpenFlags.READ_ONLY | OpenFlags.NON_BLOCKING);
@@ -115,7 +115,7 @@ public enum AtaCommand {
         return header;
     }
 
-    /** The SCSI command that carries this one. */
+    /** Returns the SCSI ATA PASS-THROUGH (16) command block for this command. */
     byte[] passThrough() {
         final byte[] command = new byte[COMMAND_BYTES];
         command[0] = (byte) PASS_THROUGH_16;

@@ -10,9 +10,9 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 
 /**
- * The questions of {@code ioctl(2)} that a block device answers; none of them changes or reads a byte of it. Source:
- * {@code include/uapi/linux/fs.h}, the numbers after {@code include/uapi/asm-generic/ioctl.h}, the same on x86-64 and
- * AArch64:
+ * A block device's size and geometry, read by {@code ioctl(2)} without accessing its data. Source:
+ * {@code include/uapi/linux/fs.h}. The request numbers follow {@code include/uapi/asm-generic/ioctl.h}, and are the
+ * same on x86-64 and AArch64:
  *
  * <pre>
  *   31  30 29                  16 15                   8 7                    0
@@ -23,25 +23,25 @@ import java.nio.file.Path;
  * </pre>
  *
  * @param sizeBytes the device's capacity
- * @param logicalBlockBytes the smallest unit that can be addressed
- * @param physicalBlockBytes the smallest unit the device writes without reading first
- * @param rotational whether it has spinning parts, as far as it tells the kernel
+ * @param logicalBlockBytes the smallest addressable unit
+ * @param physicalBlockBytes the smallest unit that is written without read-modify-write
+ * @param rotational whether it reports itself as a spinning disk
  */
 public record BlockDeviceIoctl(long sizeBytes, int logicalBlockBytes, int physicalBlockBytes, boolean rotational) {
-    /** {@code BLKSSZGET}, answers an {@code int}. */
+    /** Gets the logical block size, as an {@code int}. */
     static final long BLKSSZGET = 0x1268;
-    /** {@code BLKPBSZGET}, answers an {@code unsigned int}. */
+    /** Gets the physical block size, as an {@code unsigned int}. */
     static final long BLKPBSZGET = 0x127b;
-    /** {@code BLKROTATIONAL}, answers an {@code unsigned short}. */
+    /** Gets the rotational flag, as an {@code unsigned short}. */
     static final long BLKROTATIONAL = 0x127e;
-    /** {@code BLKGETSIZE64}, answers a {@code u64}. */
+    /** Gets the size in bytes, as a {@code u64}. */
     static final long BLKGETSIZE64 = 0x80081272L;
 
     /**
-     * Opens a device for reading, asks and closes it. May block for as long as the device does.
+     * Opens a device read-only, queries it and closes it. Blocks if the device hangs.
      *
-     * @param device its node, as in {@code /dev/nvme0n1}
-     * @throws IOException if the node cannot be opened, is no block device, or this system is not supported
+     * @param device the device node, such as {@code /dev/nvme0n1}
+     * @throws IOException if the node cannot be opened or is not a block device, or the platform is not supported
      */
     public static BlockDeviceIoctl of(final Path device) throws IOException {
         try (OpenFile file = OpenFile.open(device, OpenFlags.READ_ONLY | OpenFlags.NON_BLOCKING);

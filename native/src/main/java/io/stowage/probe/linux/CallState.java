@@ -8,8 +8,8 @@ import java.lang.foreign.StructLayout;
 import java.lang.invoke.VarHandle;
 
 /**
- * Where a downcall leaves {@code errno}. The JVM may make system calls of its own before Java code runs again, so the
- * number is captured within the call and never asked for afterwards.
+ * Captures {@code errno} during a native downcall. It cannot be read afterwards, because the JVM may make system calls
+ * of its own before Java code resumes.
  */
 final class CallState {
     /** The name of the captured variable. */
@@ -20,12 +20,12 @@ final class CallState {
 
     private CallState() {}
 
-    /** A segment to pass as the first argument of a downcall. */
+    /** Allocates the capture segment to pass as the first argument of a downcall. */
     static MemorySegment allocate(final SegmentAllocator allocator) {
         return allocator.allocate(LAYOUT);
     }
 
-    /** What the last call with this state left there; meaningful only if the call failed. */
+    /** Returns the {@code errno} of the last call with this segment; meaningful only if that call failed. */
     static int errno(final MemorySegment callState) {
         return (int) ERRNO_HANDLE.get(callState, 0L);
     }

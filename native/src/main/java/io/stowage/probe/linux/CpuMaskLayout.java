@@ -1,8 +1,8 @@
 package io.stowage.probe.linux;
 
 /**
- * {@code cpu_set_t}: an array of {@code unsigned long}, one bit a CPU, of any length. Source: glibc's {@code
- * bits/cpu-set.h} ({@code sched.h}); the kernel's {@code include/linux/cpumask_types.h}.
+ * The layout of {@code cpu_set_t}: an array of {@code unsigned long} of any length, with one bit per CPU. Sources:
+ * glibc's {@code bits/cpu-set.h} ({@code sched.h}); the kernel's {@code include/linux/cpumask_types.h}.
  *
  * <pre>
  *   word 0                                word 1
@@ -14,15 +14,12 @@ package io.stowage.probe.linux;
  * </pre>
  */
 final class CpuMaskLayout {
-    /** One word of the mask. */
     static final int WORD_BYTES = Long.BYTES;
-    /** CPUs in a word. */
     static final int CPUS_PER_WORD = Long.SIZE;
-    /** {@code sizeof(cpu_set_t)}: what glibc's fixed type holds, {@code CPU_SETSIZE} / 8. */
+    /** glibc's {@code sizeof(cpu_set_t)}: {@code CPU_SETSIZE} / 8. */
     static final int SIZE_BYTES = 128;
-    /** The mask's alignment. */
     static final int ALIGNMENT_BYTES = Long.BYTES;
-    /** The largest mask ever tried; {@code NR_CPUS} is at most 8192 on both processors. */
+    /** The largest mask to try. {@code NR_CPUS} is at most 8192 on x86-64 and AArch64. */
     static final int MAX_SIZE_BYTES = 8192 / Byte.SIZE;
 
     private CpuMaskLayout() {}

@@ -1,8 +1,8 @@
 package io.stowage.probe.linux;
 
 /**
- * The error numbers a probe can meet, with what they mean and what helps. Source: {@code
- * include/uapi/asm-generic/errno-base.h} and {@code errno.h}, which x86-64 and AArch64 share.
+ * The Linux error numbers that a probe may encounter, each with a description and a remedy. Source:
+ * {@code include/uapi/asm-generic/errno-base.h} and {@code errno.h}, which x86-64 and AArch64 share.
  */
 public enum Errno {
     /** Operation not permitted. */
@@ -43,7 +43,7 @@ public enum Errno {
     ENFILE(23, "too many open files in the system", "raise fs.file-max"),
     /** Too many open files of this process. */
     EMFILE(24, "too many open files", "raise the open files limit (ulimit -n)"),
-    /** Not a typewriter: the file does not know this ioctl. */
+    /** Inappropriate ioctl for device. */
     ENOTTY(25, "no block device, or its driver does not know this call", "check the path"),
     /** File too large. */
     EFBIG(27, "file too large", "use a smaller file or raise the file size limit (ulimit -f)"),
@@ -97,15 +97,14 @@ public enum Errno {
         this.remedy = remedy;
     }
 
-    /** The kernel's number: the number, always positive. */
+    /** Returns the kernel's error number, which is positive. */
     public int code() {
         return code;
     }
 
     /**
-     * One line for a number: meaning, name and what helps.
-     *
-     * @return the line; for an unknown number, just the number
+     * Describes an error number in one line, with its meaning, name and remedy. For an unknown number, gives only the
+     * number.
      */
     static String describe(final int code) {
         for (final Errno errno : values()) {

@@ -9,29 +9,25 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SegmentAllocator;
 
-/** Questions to the driver of a network card; none of them changes it. May block for as long as the driver does. */
+/** Read-only ethtool queries to the driver of a network card. They block if the driver hangs. */
 public final class EthtoolIoctl {
     private EthtoolIoctl() {}
 
     /**
-     * What a card has agreed with the other end of its cable.
+     * The negotiated speed and duplex mode of a link.
      *
-     * @param speedMbps megabits a second, {@link #SPEED_UNKNOWN} if the driver does not know
-     * @param duplex {@link #DUPLEX_FULL}, {@link #DUPLEX_HALF}, anything else if the driver does not know
+     * @param speedMbps megabits per second, or {@link #SPEED_UNKNOWN}
+     * @param duplex {@link #DUPLEX_FULL} or {@link #DUPLEX_HALF}; any other value means unknown
      */
     public record LinkSettings(int speedMbps, int duplex) {
-        /** The speed of a card without a link, and of drivers that have none. */
+        /** The speed value if there is no link or the driver reports no speed. */
         public static final int SPEED_UNKNOWN = EthtoolLayout.SPEED_UNKNOWN;
-        /** Sends or receives. */
+        /** Half duplex. */
         public static final int DUPLEX_HALF = EthtoolLayout.DUPLEX_HALF;
-        /** Sends and receives at the same time. */
+        /** Full duplex. */
         public static final int DUPLEX_FULL = EthtoolLayout.DUPLEX_FULL;
 
-        /**
-         * Reads an answer.
-         *
-         * @param answer of {@code ETHTOOL_GLINKSETTINGS}
-         */
+        /** Parses the result of {@code ETHTOOL_GLINKSETTINGS}. */
         static LinkSettings in(final MemorySegment answer) {
             return new LinkSettings(
                     answer.get(JAVA_INT, EthtoolLayout.SPEED_OFFSET),
@@ -40,13 +36,13 @@ public final class EthtoolIoctl {
     }
 
     /**
-     * Asks for speed and duplex.
+     * Returns the speed and duplex mode of the named interface.
      *
-     * @throws IOException if the card is gone, its driver does not say, or this system is not supported
+     * @throws IOException if the interface is gone, its driver does not report them, or the platform is not supported
      */
     public static LinkSettings linkSettings(final String card) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
-            // The first answer holds only how many words a mask has, below zero; the second question repeats that.
+            // The first call returns only the negated word count of a mask, which the second call must pass in.
             final MemorySegment header = arena.allocate(EthtoolLayout.LINK_SETTINGS_BYTES, Integer.BYTES);
             ask(arena, card, EthtoolLayout.ETHTOOL_GLINKSETTINGS, "ETHTOOL_GLINKSETTINGS", header);
             final byte wordCount = (byte) -header.get(JAVA_BYTE, EthtoolLayout.LINK_MODE_MASKS_NWORDS_OFFSET);
@@ -64,9 +60,9 @@ public final class EthtoolIoctl {
     }
 
     /**
-     * Asks for the driver.
+     * Returns the driver name of the named interface.
      *
-     * @throws IOException if the card is gone, has no driver, or this system is not supported
+     * @throws IOException if the interface is gone or has no driver, or the platform is not supported
      */
     public static String driver(final String card) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
@@ -76,11 +72,7 @@ public final class EthtoolIoctl {
         }
     }
 
-    /**
-     * Reads an answer.
-     *
-     * @param answer of {@code ETHTOOL_GDRVINFO}
-     */
+    /** Extracts the driver name from the result of {@code ETHTOOL_GDRVINFO}. */
     static String driverIn(final MemorySegment answer) {
         return answer.getString(EthtoolLayout.DRIVER_OFFSET);
     }

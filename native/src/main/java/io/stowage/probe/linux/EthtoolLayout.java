@@ -18,41 +18,33 @@ package io.stowage.probe.linux;
  * </pre>
  */
 final class EthtoolLayout {
-    /** {@code SIOCETHTOOL}. */
     static final int SIOCETHTOOL = 0x8946;
 
-    /** {@code IFNAMSIZ}: a card's name with its zero. */
+    /** The size of an interface name, including its terminating NUL. */
     static final int IFNAMSIZ = 16;
     /** {@code ifr_data}: address of the command's struct. */
     static final int IFR_DATA_OFFSET = IFNAMSIZ;
     /** {@code sizeof(struct ifreq)}. */
     static final int IFREQ_BYTES = 40;
 
-    /** {@code ETHTOOL_GDRVINFO}. */
     static final int ETHTOOL_GDRVINFO = 0x3;
-    /** {@code driver}: its name. */
+    /** {@code driver}: the driver's name. */
     static final int DRIVER_OFFSET = Integer.BYTES;
     /** {@code sizeof(struct ethtool_drvinfo)}. */
     static final int DRVINFO_BYTES = 196;
 
-    /** {@code ETHTOOL_GLINKSETTINGS}. */
     static final int ETHTOOL_GLINKSETTINGS = 0x4c;
     /** {@code speed}: Mb/s. */
     static final int SPEED_OFFSET = Integer.BYTES;
-    /** {@code duplex}. */
     static final int DUPLEX_OFFSET = SPEED_OFFSET + Integer.BYTES;
-    /** {@code link_mode_masks_nwords}. */
     static final int LINK_MODE_MASKS_NWORDS_OFFSET = 15;
     /** {@code sizeof(struct ethtool_link_settings)}, without the masks. */
     static final int LINK_SETTINGS_BYTES = 48;
-    /** The masks behind it. */
+    /** The number of masks that follow {@code struct ethtool_link_settings}. */
     static final int LINK_MODE_MASK_COUNT = 3;
 
-    /** {@code SPEED_UNKNOWN}. */
     static final int SPEED_UNKNOWN = -1;
-    /** {@code DUPLEX_HALF}. */
     static final int DUPLEX_HALF = 0;
-    /** {@code DUPLEX_FULL}. */
     static final int DUPLEX_FULL = 1;
 
     private EthtoolLayout() {}

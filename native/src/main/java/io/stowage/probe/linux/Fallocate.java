@@ -9,7 +9,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/** {@code fallocate(2)}: space for a file before its data. Thread-safe. */
+/** Preallocates disk blocks for a file with {@code fallocate(2)}. Thread-safe. */
 public final class Fallocate {
     // int fallocate(int fd, int mode, off_t offset, off_t length)
     private static final MethodHandle FALLOCATE =
@@ -18,11 +18,11 @@ public final class Fallocate {
     private Fallocate() {}
 
     /**
-     * Allocates blocks for the first bytes of a file, so that writing them cannot run out of space; a shorter file grows. Data that
-     * is there stays; what is new reads as zero.
+     * Allocates blocks for the first {@code lengthBytes} of a file, so that writing them cannot run out of space. A
+     * shorter file is extended with zeros; existing data is kept.
      *
-     * @param lengthBytes how many, more than 0
-     * @throws IOException if the kernel refuses; {@link Errno#EOPNOTSUPP} where the file system cannot do it
+     * @param lengthBytes more than 0
+     * @throws IOException if the call fails; with {@link Errno#EOPNOTSUPP} if the file system does not support it
      */
     public static void allocate(final OpenFile file, final long lengthBytes) throws IOException {
         try (Arena arena = Arena.ofConfined()) {

@@ -11,8 +11,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
 /**
- * Reads, writes and syncs of one open file: {@code pread(2)}, {@code pwrite(2)}, {@code fdatasync(2)}. Allocates
- * nothing for a call. One thread only; never closes the file.
+ * Calls {@code pread(2)}, {@code pwrite(2)} and {@code fdatasync(2)} on one open file, without allocating. It never
+ * closes the file. Not thread-safe.
  */
 public final class FileIo {
     // ssize_t pread(int fd, void *buffer, size_t count, off_t offset)
@@ -28,9 +28,9 @@ public final class FileIo {
     private final MemorySegment callState;
 
     /**
-     * For the calls on one file.
+     * Prepares for I/O on a file.
      *
-     * @param arena of the calling thread; must outlive this object
+     * @param arena must be accessible to the calling thread, and outlive this object
      */
     public FileIo(final OpenFile file, final Arena arena) {
         this.file = file;
@@ -38,11 +38,11 @@ public final class FileIo {
     }
 
     /**
-     * Reads from the file into all of a buffer.
+     * Fills a buffer from the file.
      *
-     * @param buffer native memory; aligned as {@link Statx} says, if the file is open with {@link OpenFlags#DIRECT}
-     * @return bytes read: fewer than asked for only at the end of the file
-     * @throws IOException if the kernel refuses
+     * @param buffer native memory; aligned as reported by {@link Statx} if the file is open with
+     *     {@link OpenFlags#DIRECT}
+     * @return the bytes read, which are fewer than the buffer's size only at the end of the file
      */
     public long read(final MemorySegment buffer, final long offsetBytes) throws IOException {
         try {
@@ -59,9 +59,9 @@ public final class FileIo {
     /**
      * Writes a buffer to the file.
      *
-     * @param buffer native memory; aligned as {@link Statx} says, if the file is open with {@link OpenFlags#DIRECT}
-     * @return bytes written: fewer than the buffer holds if the file system filled up on the way
-     * @throws IOException if the kernel refuses
+     * @param buffer native memory; aligned as reported by {@link Statx} if the file is open with
+     *     {@link OpenFlags#DIRECT}
+     * @return the bytes written, which are fewer than the buffer's size if the file system filled up
      */
     public long write(final MemorySegment buffer, final long offsetBytes) throws IOException {
         try {
@@ -76,11 +76,7 @@ public final class FileIo {
         }
     }
 
-    /**
-     * Waits until the file's data and what is needed to find it again are on the device.
-     *
-     * @throws IOException if the kernel or the device refuses
-     */
+    /** Flushes the file's data, and the metadata needed to read it back, to the device. */
     public void syncData() throws IOException {
         try {
             checked("fdatasync ", (int) FDATASYNC.invokeExact(callState, file.descriptor()));

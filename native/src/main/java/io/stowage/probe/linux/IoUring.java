@@ -10,8 +10,9 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.VarHandle;
 
 /**
- * Reads and writes of which several are under way at once: {@code io_uring(7)}. The kernel uses a request's buffer until
- * its completion, even after the ring is closed; so no buffer may be freed unless the ring {@link #isIdle}. One thread only.
+ * Asynchronous file reads and writes through {@code io_uring(7)}. The kernel uses a request's buffer until the request
+ * completes, even after the ring is closed, so free buffers only while the ring {@link #isIdle}. Confined to one
+ * thread.
  */
 public final class IoUring implements AutoCloseable {
     private static final VarHandle SHARED_INT = JAVA_INT.varHandle();
@@ -55,17 +56,17 @@ public final class IoUring implements AutoCloseable {
                         arrayOffset + (long) requestCount * Integer.BYTES,
                         completionsOffset + (long) completionCount * IoUringLayout.CQE_BYTES));
         requests = calls.map(ring, IoUringLayout.IORING_OFF_SQES, (long) requestCount * IoUringLayout.SQE_BYTES);
-        // The ring holds indexes of requests, not the requests; each place stands for the request of its own index.
+        // The submission ring holds indexes into the request array. Map each slot to the request with the same index.
         for (int i = 0; i < requestCount; i++) {
             rings.set(JAVA_INT, arrayOffset + (long) i * Integer.BYTES, i);
         }
     }
 
     /**
-     * Makes a ring and tries it with an empty request, as a sandbox may allow one call and not the next.
+     * Creates a ring and tests it with a no-op request, because a sandbox may allow setup but forbid submission.
      *
-     * @param depth how many requests may be under way
-     * @throws IOException if the kernel has no io_uring, or forbids it
+     * @param depth the maximum number of requests in flight
+     * @throws IOException if the kernel lacks or forbids io_uring
      */
     @SuppressWarnings("MustBeClosedChecker") // The arena is closed with the ring.
     public static IoUring open(final int depth) throws IOException {
@@ -89,12 +90,12 @@ public final class IoUring implements AutoCloseable {
         }
     }
 
-    /** Adds a read, which {@link #awaitCompletion} submits, and will name by its tag. */
+    /** Queues a read. {@link #awaitCompletion} submits it, and returns {@code tag} when it completes. */
     public void addRead(final OpenFile file, final MemorySegment buffer, final long offsetBytes, final int tag) {
         add(IoUringLayout.IORING_OP_READ, file, buffer, offsetBytes, tag);
     }
 
-    /** Adds a write, which {@link #awaitCompletion} submits, and will name by its tag. */
+    /** Queues a write. {@link #awaitCompletion} submits it, and returns {@code tag} when it completes. */
     public void addWrite(final OpenFile file, final MemorySegment buffer, final long offsetBytes, final int tag) {
         add(IoUringLayout.IORING_OP_WRITE, file, buffer, offsetBytes, tag);
     }
@@ -117,11 +118,11 @@ public final class IoUring implements AutoCloseable {
     }
 
     /**
-     * Takes the next completion. Only if there is none yet, it submits what was added and waits for as long as the
-     * device takes; so requests go to the kernel in batches.
+     * Takes the next completion. Only if none is ready does it submit the queued requests and wait, without a timeout;
+     * this batches submissions.
      *
-     * @return the tag of the request; {@link #transferredBytes} has its result
-     * @throws IOException if the ring itself fails; requests may then still be under way
+     * @return the tag of the completed request, whose result {@link #transferredBytes} returns
+     * @throws IOException if the ring itself fails; requests may then still be in flight
      */
     public int awaitCompletion() throws IOException {
         if (isIdle()) {
@@ -139,10 +140,10 @@ public final class IoUring implements AutoCloseable {
     }
 
     /**
-     * The result of the request that was completed last.
+     * Returns the byte count of the most recently completed request.
      *
-     * @param what was asked, for a refusal
-     * @throws SystemCallException if it failed
+     * @param what describes the request, for the error message
+     * @throws SystemCallException if the request failed
      */
     public int transferredBytes(final String what) throws SystemCallException {
         if (result < 0) {
@@ -151,7 +152,7 @@ public final class IoUring implements AutoCloseable {
         return result;
     }
 
-    /** Whether every request that was added has been completed. */
+    /** Returns whether all queued requests have completed. */
     public boolean isIdle() {
         return requestTail == completionHead;
     }

@@ -36,14 +36,14 @@ final class IoUringCalls {
         callState = CallState.allocate(arena);
     }
 
-    /** Makes a ring, and fills in its parameters. */
+    /** Creates a ring and returns its descriptor. The kernel fills in {@code parameters}. */
     OpenFile setUp(final int entryCount, final MemorySegment parameters) throws IOException {
         final long ring =
                 call("io_uring_setup", IoUringLayout.SYS_IO_URING_SETUP, entryCount, parameters.address(), 0, 0);
         return new OpenFile("io_uring", (int) ring);
     }
 
-    /** Submits requests and waits for one completion: how many requests the kernel took. */
+    /** Submits requests and waits for one completion. Returns the number of requests that the kernel accepted. */
     int enter(final OpenFile ring, final int submitCount) throws IOException {
         return (int) call(
                 "io_uring_enter",

@@ -25,7 +25,10 @@ final class IoUringLayout {
     static final int IORING_OP_READ = 22;
     static final int IORING_OP_WRITE = 23;
     static final long IORING_ENTER_GETEVENTS = 1;
-    /** Came with Linux 5.6, as {@link #IORING_OP_READ} did. From 5.4 on one mapping holds both rings. */
+    /**
+     * A feature flag added in Linux 5.6, and so a test for {@link #IORING_OP_READ}. It also implies that one mapping
+     * holds both rings (since 5.4).
+     */
     static final int IORING_FEAT_RW_CUR_POS = 1 << 3;
 
     static final long IORING_OFF_SQ_RING = 0;

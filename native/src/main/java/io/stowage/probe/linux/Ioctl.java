@@ -11,7 +11,7 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/** {@code ioctl(2)} with a pointer to what is asked and answered. Stateless, thread-safe. */
+/** Calls {@code ioctl(2)} with a pointer argument. Stateless and thread-safe. */
 final class Ioctl {
     // int ioctl(int fd, unsigned long request, ...)
     private static final MethodHandle IOCTL = Libc.downcall(
@@ -20,11 +20,11 @@ final class Ioctl {
     private Ioctl() {}
 
     /**
-     * Makes the call.
+     * Issues an ioctl.
      *
-     * @param name what is asked of whom, for a refusal
-     * @return what the driver returned, 0 or more
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @param name describes the request and the device, for the error message
+     * @return the driver's non-negative return value
+     * @throws IOException if the call fails or the platform is not supported
      */
     static int call(final OpenFile file, final long request, final String name, final MemorySegment argument)
             throws IOException {

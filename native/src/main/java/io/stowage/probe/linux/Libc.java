@@ -13,11 +13,11 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Makes the downcall handles of libc's functions. Every handle captures {@code errno} in the call itself and therefore
- * takes a {@link CallState#allocate call state} as its first argument.
+ * Creates downcall handles for libc functions. Every handle captures {@code errno}, and therefore takes a
+ * {@link CallState#allocate call state} as its first argument.
  *
- * <p>A handle can be had on every system. Where the function cannot be called, invoking its handle throws {@link
- * UnsupportedSystemException} with the reason, so that holding handles in static finals never breaks a class.
+ * <p>Creating a handle succeeds on every platform, so that static initialisers never fail. If the function is
+ * unavailable, invoking the handle throws {@link UnsupportedSystemException}.
  */
 final class Libc {
     private static final MethodHandle REFUSAL = refusalConstructor();
@@ -25,11 +25,11 @@ final class Libc {
     private Libc() {}
 
     /**
-     * A handle for a function of libc.
+     * Creates a handle for a libc function.
      *
      * @param descriptor the C signature, without the call state
-     * @param options    further options, {@link Linker.Option#firstVariadicArg} for variadic functions
-     * @return a handle of (call state, arguments of the signature)
+     * @param options further options, such as {@link Linker.Option#firstVariadicArg} for variadic functions
+     * @return a handle that takes the call state, followed by the function's arguments
      */
     static MethodHandle downcall(
             final String function, final FunctionDescriptor descriptor, final Linker.Option... options) {
@@ -48,8 +48,8 @@ final class Libc {
         }
     }
 
-    // "restricted": a wrong signature would corrupt the JVM. The signatures are checked against the headers by hand,
-    // the structs behind their pointers by LayoutTest.
+    // "restricted": a wrong signature would corrupt the JVM. The signatures must match the C headers; KernelHeaderTest
+    // checks the structs that they point to.
     @SuppressWarnings("restricted")
     private static MethodHandle link(
             final String function, final FunctionDescriptor descriptor, final Linker.Option... options) {
@@ -79,10 +79,8 @@ final class Libc {
     }
 
     /**
-     * What a downcall handle threw, as the exception to throw on.
-     *
-     * @param thrown caught around {@code invokeExact}
-     * @return the exception, if it is one that callers expect
+     * Narrows an exception caught around {@code invokeExact}: returns an {@link IOException} for the caller to throw,
+     * and throws anything else unchecked.
      */
     static IOException failure(final Throwable thrown) {
         return switch (thrown) {

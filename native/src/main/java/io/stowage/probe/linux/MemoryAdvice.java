@@ -10,15 +10,14 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/** {@code mlock(2)} and {@code madvise(2)} of native memory. Thread-safe. */
+/** Calls {@code mlock(2)} and {@code madvise(2)} on native memory. Thread-safe. */
 public final class MemoryAdvice {
-    /** {@code MADV_RANDOM} of {@code include/uapi/asm-generic/mman-common.h}. */
+    /** The MADV constants are from {@code include/uapi/asm-generic/mman-common.h}. */
     static final int MADV_RANDOM = 1;
 
-    /** {@code MADV_HUGEPAGE} of the same file. */
     static final int MADV_HUGEPAGE = 14;
 
-    /** {@code MADV_POPULATE_WRITE} of the same file, since Linux 5.14. */
+    /** Available since Linux 5.14. */
     static final int MADV_POPULATE_WRITE = 23;
 
     // int mlock(const void *address, size_t length)
@@ -31,9 +30,9 @@ public final class MemoryAdvice {
     private MemoryAdvice() {}
 
     /**
-     * Keeps the pages under a segment in memory.
+     * Locks a segment's pages in memory.
      *
-     * @throws IOException if the kernel refuses, mostly for the memlock limit, or this system is not supported
+     * @throws IOException if the call fails, usually because of the memlock limit, or the platform is not supported
      */
     public static void lock(final MemorySegment memory) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
@@ -46,32 +45,32 @@ public final class MemoryAdvice {
     }
 
     /**
-     * Asks for transparent huge pages under a segment.
+     * Requests transparent huge pages for a segment.
      *
-     * @param memory native memory that begins at a page's start
-     * @throws IOException if the kernel refuses, {@link Errno#EINVAL} where it is built without huge pages, or this
-     *     system is not supported
+     * @param memory page-aligned native memory
+     * @throws IOException if the call fails ({@link Errno#EINVAL} on a kernel without huge pages) or the platform is
+     *     not supported
      */
     public static void adviseHugePages(final MemorySegment memory) throws IOException {
         advise(memory, MADV_HUGEPAGE);
     }
 
     /**
-     * Has a fault read the page that it needs and none after it.
+     * Disables read-ahead on page faults in a segment.
      *
-     * @param memory native memory that begins at a page's start
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @param memory page-aligned native memory
+     * @throws IOException if the call fails or the platform is not supported
      */
     public static void adviseRandomAccess(final MemorySegment memory) throws IOException {
         advise(memory, MADV_RANDOM);
     }
 
     /**
-     * Brings the pages under a segment into memory as a first write to each would, and changes no byte of them.
+     * Pre-faults a segment's pages for writing, without changing their contents.
      *
-     * @param memory native memory that begins at a page's start
-     * @throws IOException if the kernel refuses, {@link Errno#EINVAL} before Linux 5.14, {@link Errno#EFAULT} where a write would
-     *     fault, or this system is not supported
+     * @param memory page-aligned native memory
+     * @throws IOException if the call fails ({@link Errno#EINVAL} before Linux 5.14, {@link Errno#EFAULT} if a write
+     *     would fail) or the platform is not supported
      */
     public static void populateForWrite(final MemorySegment memory) throws IOException {
         advise(memory, MADV_POPULATE_WRITE);

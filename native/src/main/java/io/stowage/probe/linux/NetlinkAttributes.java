@@ -7,14 +7,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The attributes of a netlink message. Kernels differ in which they send. */
+/** The attributes of a netlink message, by type. Any of them may be absent, depending on the kernel. */
 record NetlinkAttributes(Map<Integer, ByteBuffer> values) {
     /**
-     * Splits what holds nothing but attributes.
+     * Parses a sequence of attributes, without copying their bytes.
      *
-     * @param bytes the end of a message, or a nested attribute's value
-     * @return the attributes, which share its bytes
-     * @throws IOException if a length does not fit
+     * @param bytes the tail of a message, or the value of a nested attribute
+     * @throws IOException if a length field is invalid
      */
     static NetlinkAttributes in(final ByteBuffer bytes) throws IOException {
         final Map<Integer, ByteBuffer> values = new HashMap<>();
@@ -36,17 +35,17 @@ record NetlinkAttributes(Map<Integer, ByteBuffer> values) {
         return new NetlinkAttributes(values);
     }
 
-    /** A value of at least some length: empty if the kernel does not send it. */
+    /** Returns an attribute's value; empty if it is absent or shorter than {@code minBytes}. */
     Optional<ByteBuffer> value(final int type, final int minBytes) {
         return Optional.ofNullable(values.get(type)).filter(value -> value.capacity() >= minBytes);
     }
 
-    /** An {@code int}: 0 if the kernel does not send it. */
+    /** Returns an attribute as an {@code int}; 0 if it is absent. */
     int number(final int type) {
         return value(type, Integer.BYTES).map(value -> value.getInt(0)).orElse(0);
     }
 
-    /** A text, which ends with a zero: empty if the kernel does not send it. */
+    /** Returns a NUL-terminated attribute as a string; empty if it is absent. */
     String text(final int type) {
         return value(type, 1)
                 .map(value -> StandardCharsets.UTF_8
@@ -55,7 +54,7 @@ record NetlinkAttributes(Map<Integer, ByteBuffer> values) {
                 .orElse("");
     }
 
-    /** The bytes of a value: none if the kernel does not send it. */
+    /** Returns a copy of an attribute's bytes; empty if it is absent. */
     byte[] bytes(final int type) {
         return value(type, 0)
                 .map(value -> {
@@ -67,10 +66,9 @@ record NetlinkAttributes(Map<Integer, ByteBuffer> values) {
     }
 
     /**
-     * The attributes in an attribute.
+     * Parses a nested attribute. The result is empty if it is absent.
      *
-     * @return none if the kernel does not send it
-     * @throws IOException if a length does not fit
+     * @throws IOException if a length field is invalid
      */
     NetlinkAttributes nested(final int type) throws IOException {
         final Optional<ByteBuffer> value = value(type, 0);

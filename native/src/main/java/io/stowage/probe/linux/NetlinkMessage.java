@@ -7,18 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One message of a datagram from the kernel.
+ * One netlink message from the kernel.
  *
- * @param type what it is about, as in {@link NetlinkLayout#RTM_NEWLINK}
- * @param flags {@link NetlinkLayout#NLM_F_DUMP_INTR} and others
- * @param body all behind the header
+ * @param type the message type, such as {@link NetlinkLayout#RTM_NEWLINK}
+ * @param flags flags such as {@link NetlinkLayout#NLM_F_DUMP_INTR}
+ * @param body the bytes after the netlink header
  */
 record NetlinkMessage(int type, int flags, ByteBuffer body) {
     /**
-     * Splits a datagram.
+     * Splits a datagram into its messages, without copying their bytes.
      *
-     * @return its messages, which share its bytes
-     * @throws IOException if a length does not fit
+     * @throws IOException if a length field is invalid
      */
     static List<NetlinkMessage> in(final byte[] datagram) throws IOException {
         final ByteBuffer bytes = ByteBuffer.wrap(datagram).order(ByteOrder.nativeOrder());
@@ -40,9 +39,9 @@ record NetlinkMessage(int type, int flags, ByteBuffer body) {
     }
 
     /**
-     * The attributes behind the header of the message's type.
+     * Parses the attributes that follow the type-specific header of {@code headerBytes}.
      *
-     * @throws IOException if a length does not fit
+     * @throws IOException if a length field is invalid
      */
     NetlinkAttributes attributes(final int headerBytes) throws IOException {
         if (body.capacity() < headerBytes) {
@@ -51,12 +50,12 @@ record NetlinkMessage(int type, int flags, ByteBuffer body) {
         return NetlinkAttributes.in(slice(body, headerBytes, body.capacity() - headerBytes));
     }
 
-    /** Bytes of a buffer, in the processor's order. */
+    /** Returns a slice of a buffer, in native byte order. */
     static ByteBuffer slice(final ByteBuffer bytes, final int offset, final int length) {
         return bytes.slice(offset, length).order(ByteOrder.nativeOrder());
     }
 
-    /** Where the next message or attribute begins: the length with what fills it up. */
+    /** Rounds a length up to netlink's 4-byte alignment. */
     static int aligned(final int length) {
         return (length + NetlinkLayout.ALIGNMENT_BYTES - 1) & -NetlinkLayout.ALIGNMENT_BYTES;
     }

@@ -6,26 +6,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An address of a network card, as rtnetlink tells it.
+ * An IP address of a network interface, as reported by rtnetlink.
  *
- * @param linkIndex the card's number
- * @param address IPv4 or IPv6
- * @param prefixLength bits of the network
+ * @param linkIndex the interface index
+ * @param address an IPv4 or IPv6 address
+ * @param prefixLength the length of the network prefix, in bits
  */
 public record NetworkAddress(int linkIndex, InetAddress address, int prefixLength) {
     /**
-     * All addresses in the network namespace of the calling thread.
+     * Lists all addresses in the calling thread's network namespace.
      *
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @throws IOException if the call fails or the platform is not supported
      */
     public static List<NetworkAddress> all() throws IOException {
         return in(RouteDump.of(NetlinkLayout.RTM_GETADDR));
     }
 
     /**
-     * The addresses of an answer.
+     * Parses the addresses in an rtnetlink dump.
      *
-     * @throws IOException if a length does not fit
+     * @throws IOException if a message is malformed
      */
     static List<NetworkAddress> in(final List<NetlinkMessage> messages) throws IOException {
         final List<NetworkAddress> addresses = new ArrayList<>();

@@ -7,23 +7,21 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * A network card, or a device of the kernel that behaves like one, as rtnetlink tells it.
+ * A physical or virtual network interface, as reported by rtnetlink.
  *
- * @param index its number, never used again for another while the system runs
- * @param name as in {@code eth0}
- * @param kind the kernel's name of the kind of device, as in {@code bond}; empty for hardware
- * @param loopback whether it leads back to this machine
- * @param enabled whether it is switched on
- * @param carrier whether it is switched on and its driver sees a link
- * @param ready whether nothing else keeps it from carrying packets, as a login to the switch would
- * @param mtuBytes the longest packet
- * @param hardwareAddress as in {@code 02:fc:00:00:00:01}, empty if it has none
- * @param lowerIndex the number of the card that it sends through, 0 for none
- * @param masterIndex the number of the bond or bridge it belongs to, 0 for none
- * @param inBond whether that is a bond
- * @param activeInBond whether that bond sends through it
- * @param received what came in
- * @param sent what went out
+ * @param index the interface index, which is not reused while the system runs
+ * @param name such as {@code eth0}
+ * @param kind the kernel's name for the device type, such as {@code bond}; empty for hardware
+ * @param enabled whether it is administratively up
+ * @param carrier whether it is up and has carrier
+ * @param ready whether it is operational, and not waiting for something such as authentication with the switch
+ * @param hardwareAddress as in {@code 02:fc:00:00:00:01}; empty if it has none
+ * @param lowerIndex the index of the underlying interface; 0 for none
+ * @param masterIndex the index of the bond or bridge to which it belongs; 0 for none
+ * @param inBond whether its master is a bond
+ * @param activeInBond whether it is an active member of that bond
+ * @param received the receive counters
+ * @param sent the transmit counters
  */
 public record NetworkLink(
         int index,
@@ -44,25 +42,25 @@ public record NetworkLink(
     private static final HexFormat ADDRESS_FORMAT = HexFormat.ofDelimiter(":");
 
     /**
-     * Counters of one direction.
+     * The traffic counters of one direction.
      *
-     * @param drops packets for which there was no room; of those received, also what only the card saw
+     * @param drops the dropped packets; for receiving, including those that the card dropped before the kernel saw them
      */
     public record Counters(long bytes, long packets, long errors, long drops) {}
 
     /**
-     * All cards in the network namespace of the calling thread.
+     * Lists all interfaces in the calling thread's network namespace.
      *
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @throws IOException if the call fails or the platform is not supported
      */
     public static List<NetworkLink> all() throws IOException {
         return in(RouteDump.of(NetlinkLayout.RTM_GETLINK));
     }
 
     /**
-     * The cards of an answer.
+     * Parses the interfaces in an rtnetlink dump.
      *
-     * @throws IOException if a length does not fit
+     * @throws IOException if a message is malformed
      */
     static List<NetworkLink> in(final List<NetlinkMessage> messages) throws IOException {
         final List<NetworkLink> links = new ArrayList<>();
@@ -114,7 +112,7 @@ public record NetworkLink(
     private static boolean isReady(final NetlinkAttributes attributes) {
         return attributes
                 .value(LinkLayout.IFLA_OPERSTATE, 1)
-                // Many drivers never tell.
+                // Many drivers always report UNKNOWN.
                 .map(state -> state.get(0) == LinkLayout.IF_OPER_UP || state.get(0) == LinkLayout.IF_OPER_UNKNOWN)
                 .orElse(true);
     }

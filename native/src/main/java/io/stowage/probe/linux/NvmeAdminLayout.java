@@ -11,16 +11,15 @@ package io.stowage.probe.linux;
  * </pre>
  */
 final class NvmeAdminLayout {
-    /** {@code NVME_IOCTL_ADMIN_CMD}. */
     static final long NVME_IOCTL_ADMIN_CMD = 0xc0484e41L;
 
     /** {@code opcode}: one byte. */
     static final int OPCODE_OFFSET = 0;
-    /** {@code nsid}: the namespace that is meant. */
+    /** {@code nsid}: the namespace ID. */
     static final int NSID_OFFSET = 4;
-    /** {@code addr}: where the answer goes. */
+    /** {@code addr}: the address of the data buffer. */
     static final int ADDR_OFFSET = 24;
-    /** {@code data_len}: its length in bytes. */
+    /** {@code data_len}: the length of the data buffer, in bytes. */
     static final int DATA_LEN_OFFSET = 36;
     /** {@code cdw10}: the command's first argument. */
     static final int CDW10_OFFSET = DATA_LEN_OFFSET + Integer.BYTES;

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 
 /** All admin commands that are ever sent to an NVMe drive; both only read. Source: the NVMe base specification. */
 public enum NvmeCommand {
-    /** Identify, of the controller (CNS 1). */
+    /** Identify Controller (CNS 1). */
     IDENTIFY(0x06, 0, 1, 4096),
-    /** Get Log Page 2, SMART / Health Information, of all namespaces: 128 words of 32 bits, counted from 0. */
+    /** Get Log Page 2 (SMART / Health Information) for all namespaces. Its length of 128 dwords is encoded as 127. */
     SMART_LOG(0x02, -1, 127 << 16 | 2, 512);
 
     private static final int PAGE_BYTES = 4096;
@@ -31,12 +31,12 @@ public enum NvmeCommand {
     }
 
     /**
-     * Sends the command, and blocks for as long as the drive takes. The kernel's own time limit stays in force: it
-     * resets a controller that misses one, so a short limit would harm a drive that is only busy.
+     * Sends the command, and blocks until the drive responds. It keeps the kernel's default timeout, because a timeout
+     * resets the controller, which would harm a drive that is merely busy.
      *
      * @param device a node such as {@code /dev/nvme0n1}
-     * @return the drive's page
-     * @throws IOException if the kernel or the drive refuses
+     * @return the data page from the drive
+     * @throws IOException if the kernel or the drive rejects the command
      */
     public byte[] sendTo(final Path device) throws IOException {
         try (OpenFile file = OpenFile.open(device, OpenFlags.READ_ONLY | OpenFlags.NON_BLOCKING);

@@ -12,7 +12,7 @@ import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** A file descriptor: {@code open(2)}, {@code socket(2)} and {@code close(2)}. Not thread-safe. */
+/** Owns a native file descriptor from {@code open(2)} or {@code socket(2)}. Not thread-safe. */
 public final class OpenFile implements AutoCloseable {
     private static final int CLOSED = -1;
 
@@ -34,30 +34,30 @@ public final class OpenFile implements AutoCloseable {
     }
 
     /**
-     * Opens a file that is there.
+     * Opens an existing file.
      *
-     * @param flags of {@link OpenFlags}; {@link OpenFlags#CLOSE_ON_EXEC} is added
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @param flags a combination of {@link OpenFlags}; {@link OpenFlags#CLOSE_ON_EXEC} is added
+     * @throws IOException if the call fails or the platform is not supported
      */
     public static OpenFile open(final Path path, final int flags) throws IOException {
         return open(path, flags, 0);
     }
 
     /**
-     * Creates a file that must not be there yet, readable and writable by its owner alone.
+     * Creates a new file with mode 0600, and opens it for reading and writing.
      *
-     * @param flags of {@link OpenFlags}, added to those for reading, writing and creating
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @param flags additional {@link OpenFlags}
+     * @throws IOException if the file exists, the call fails or the platform is not supported
      */
     public static OpenFile create(final Path path, final int flags) throws IOException {
         return open(path, flags | OpenFlags.READ_WRITE | OpenFlags.CREATE | OpenFlags.EXCLUSIVE, 0x180);
     }
 
     /**
-     * Creates a file that never has a name, readable and writable by its owner alone.
+     * Creates an unnamed temporary file ({@code O_TMPFILE}) with mode 0600, open for reading and writing.
      *
-     * @param flags of {@link OpenFlags}, added to those for reading and writing
-     * @throws IOException if the kernel refuses, as it does on file systems that have no such files
+     * @param flags additional {@link OpenFlags}
+     * @throws IOException if the call fails, as on a file system without {@code O_TMPFILE}
      */
     public static OpenFile createNameless(final Path directory, final int flags) throws IOException {
         return open(directory, flags | OpenFlags.READ_WRITE | OpenFlags.TEMPORARY | OpenFlags.EXCLUSIVE, 0x180);
@@ -81,10 +81,10 @@ public final class OpenFile implements AutoCloseable {
     }
 
     /**
-     * Opens a socket for routing messages. It answers for the network namespace of the calling thread, and takes the
-     * ioctls of network cards as well.
+     * Opens an rtnetlink socket in the calling thread's network namespace. The socket also accepts network interface
+     * ioctls.
      *
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @throws IOException if the call fails or the platform is not supported
      */
     static OpenFile routeSocket() throws IOException {
         try (Arena arena = Arena.ofConfined()) {
@@ -103,7 +103,7 @@ public final class OpenFile implements AutoCloseable {
         }
     }
 
-    /** The descriptor, for the calls of this package. */
+    /** Returns the descriptor number. The file must still be open. */
     int descriptor() {
         if (descriptor == CLOSED) {
             throw new IllegalStateException(name + " is closed already; open it again");
@@ -111,16 +111,16 @@ public final class OpenFile implements AutoCloseable {
         return descriptor;
     }
 
-    /** The path the file was opened by. */
+    /** Returns the file's path, or a description if it has none. */
     @Override
     public String toString() {
         return name;
     }
 
     /**
-     * Closes the file; closing it twice does nothing.
+     * Closes the file, unless it is already closed.
      *
-     * @throws IOException if the kernel reports an error of an earlier write; the file is closed all the same
+     * @throws IOException if the kernel reports an error from an earlier write; the file is closed anyway
      */
     @Override
     public void close() throws IOException {
@@ -132,7 +132,7 @@ public final class OpenFile implements AutoCloseable {
         try (Arena arena = Arena.ofConfined()) {
             final MemorySegment callState = CallState.allocate(arena);
             final int result = (int) CLOSE.invokeExact(callState, closing);
-            // After EINTR Linux has released the descriptor: calling again could close somebody else's file.
+            // Linux releases the descriptor even on EINTR, so a retry could close an unrelated file.
             if (result < 0 && CallState.errno(callState) != Errno.EINTR.code()) {
                 throw new SystemCallException("close " + name, CallState.errno(callState));
             }

@@ -19,20 +19,23 @@ public final class OpenFlags {
     public static final int READ_WRITE = 0x2;
     /** {@code O_CREAT}. */
     public static final int CREATE = 0x40;
-    /** {@code O_EXCL}: with {@link #CREATE}, fail if the file is there; never follows a symbolic link. */
+    /** {@code O_EXCL}: with {@link #CREATE}, fails if the file exists, and does not follow a symbolic link. */
     public static final int EXCLUSIVE = 0x80;
     /** {@code O_NONBLOCK}: do not wait for a medium, a lease or a pipe's other end. */
     public static final int NON_BLOCKING = 0x800;
     /** {@code O_CLOEXEC}: no child process inherits the file. */
     public static final int CLOSE_ON_EXEC = 0x80000;
-    /** {@code O_DIRECT} of the processor this JVM runs on: past the page cache. */
+    /** {@code O_DIRECT} on the current architecture: bypasses the page cache. */
     public static final int DIRECT = direct(Platform.current());
-    /** {@code O_TMPFILE} of the processor this JVM runs on: a file without a name, in the directory that is opened. */
+    /** {@code O_TMPFILE} on the current architecture: creates an unnamed file in the given directory. */
     public static final int TEMPORARY = temporary(Platform.current());
 
     private OpenFlags() {}
 
-    /** {@code O_TMPFILE} of a platform. It includes {@code O_DIRECTORY}, which differs by processor. */
+    /**
+     * Returns a platform's {@code O_TMPFILE}, or 0 if it is unsupported. The value includes {@code O_DIRECTORY}, which
+     * differs by architecture.
+     */
     static int temporary(final Platform platform) {
         return switch (platform) {
             case LINUX_X86_64 -> 0x410000;
@@ -41,12 +44,7 @@ public final class OpenFlags {
         };
     }
 
-    /**
-     * {@code O_DIRECT} of a platform.
-     *
-     * @param platform any of them; an unsupported one has no such flag
-     * @return the bit, 0 if there is none
-     */
+    /** Returns a platform's {@code O_DIRECT}, or 0 if it is unsupported. */
     static int direct(final Platform platform) {
         return switch (platform) {
             case LINUX_X86_64 -> 0x4000;

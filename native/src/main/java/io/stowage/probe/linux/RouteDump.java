@@ -14,7 +14,7 @@ import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks rtnetlink for all network cards or all addresses: {@code send(2)} and {@code recv(2)}. Needs no permission. */
+/** Requests a dump of all network interfaces or all addresses from rtnetlink. It needs no privileges. */
 final class RouteDump {
     /** The kernel fills at most 32 KiB of a reader's buffer. */
     private static final int BUFFER_BYTES = 1 << 16;
@@ -31,15 +31,16 @@ final class RouteDump {
     private RouteDump() {}
 
     /**
-     * Asks for all there are, in the network namespace of the calling thread.
+     * Returns the messages of a dump in the calling thread's network namespace.
      *
      * @param request {@link NetlinkLayout#RTM_GETLINK} or {@link NetlinkLayout#RTM_GETADDR}
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @throws IOException if the call fails or the platform is not supported
      */
     static List<NetlinkMessage> of(final int request) throws IOException {
         for (int attempt = 1; ; attempt++) {
             final List<NetlinkMessage> messages = ask(request);
-            // A card that came or went meanwhile may have hidden another one. Where they never rest, that must do.
+            // A dump may miss entries if interfaces change during it. Retry, but accept the last attempt if they keep
+            // changing.
             if (attempt == ATTEMPT_LIMIT
                     || messages.stream().allMatch(message -> (message.flags() & NetlinkLayout.NLM_F_DUMP_INTR) == 0)) {
                 return messages;
@@ -80,9 +81,9 @@ final class RouteDump {
     }
 
     /**
-     * Adds a datagram's answers.
+     * Adds a datagram's messages to the list. Returns false at the end of the dump.
      *
-     * @throws IOException if the kernel refused, or a length does not fit
+     * @throws IOException if the kernel reported an error or a length field is invalid
      */
     static boolean add(final byte[] datagram, final List<NetlinkMessage> messages) throws IOException {
         for (final NetlinkMessage message : NetlinkMessage.in(datagram)) {

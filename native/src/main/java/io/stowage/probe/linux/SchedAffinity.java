@@ -12,8 +12,8 @@ import java.lang.invoke.MethodHandle;
 import java.util.BitSet;
 
 /**
- * {@code sched_getaffinity(2)}, {@code sched_setaffinity(2)} and {@code sched_getcpu(3)} of the calling thread, which
- * must be a platform thread: of a virtual one they would see and change the carrier.
+ * Calls {@code sched_getaffinity(2)}, {@code sched_setaffinity(2)} and {@code sched_getcpu(3)} for the calling thread.
+ * That must be a platform thread: on a virtual thread, the calls would affect its carrier.
  */
 public final class SchedAffinity {
     private static final int THIS_THREAD = 0;
@@ -30,15 +30,14 @@ public final class SchedAffinity {
     private SchedAffinity() {}
 
     /**
-     * The CPUs the calling thread may run on.
+     * Returns the calling thread's affinity mask, with one bit per CPU.
      *
-     * @return one bit a CPU
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @throws IOException if the call fails or the platform is not supported
      */
     public static BitSet current() throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             final MemorySegment callState = CallState.allocate(arena);
-            // The kernel refuses a mask that is shorter than its own, without telling how long that is.
+            // The kernel rejects a mask that is shorter than its own, without reporting the required size.
             for (int sizeBytes = CpuMaskLayout.SIZE_BYTES; ; sizeBytes *= 2) {
                 final MemorySegment mask = arena.allocate(sizeBytes, CpuMaskLayout.ALIGNMENT_BYTES);
                 final int result = (int) GET_AFFINITY.invokeExact(callState, THIS_THREAD, (long) sizeBytes, mask);
@@ -56,10 +55,10 @@ public final class SchedAffinity {
     }
 
     /**
-     * Lets the calling thread run only on the given CPUs. The kernel silently drops those that are offline or outside
-     * the thread's cpuset, and refuses with {@link Errno#EINVAL} if none is left.
+     * Restricts the calling thread to the given CPUs. The kernel ignores those that are offline or outside the thread's
+     * cpuset, and fails with {@link Errno#EINVAL} if none is left.
      *
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @throws IOException if the call fails or the platform is not supported
      */
     public static void restrictTo(final BitSet cpus) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
@@ -78,10 +77,9 @@ public final class SchedAffinity {
     }
 
     /**
-     * The CPU the calling thread is on at this moment.
+     * Returns the 0-based number of the CPU on which the calling thread is running.
      *
-     * @return its number, from 0
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @throws IOException if the call fails or the platform is not supported
      */
     public static int currentCpu() throws IOException {
         try (Arena arena = Arena.ofConfined()) {

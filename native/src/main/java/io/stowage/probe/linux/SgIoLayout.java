@@ -15,38 +15,33 @@ package io.stowage.probe.linux;
  * </pre>
  */
 final class SgIoLayout {
-    /** {@code SG_IO}. */
     static final long SG_IO = 0x2285;
-    /** The only {@code interface_id}. */
+    /** The only valid value of {@code interface_id}. */
     static final int INTERFACE_ID = 'S';
-    /** {@code SG_DXFER_NONE}. */
     static final int SG_DXFER_NONE = -1;
-    /** {@code SG_DXFER_FROM_DEV}. */
     static final int SG_DXFER_FROM_DEV = -3;
 
-    /** {@code interface_id}. */
     static final int INTERFACE_ID_OFFSET = 0;
-    /** {@code dxfer_direction}. */
     static final int DXFER_DIRECTION_OFFSET = INTERFACE_ID_OFFSET + Integer.BYTES;
     /** {@code cmd_len}: one byte. */
     static final int CMD_LEN_OFFSET = DXFER_DIRECTION_OFFSET + Integer.BYTES;
-    /** {@code mx_sb_len}: room for sense data, one byte. */
+    /** {@code mx_sb_len} (u8): the size of the sense buffer. */
     static final int MX_SB_LEN_OFFSET = CMD_LEN_OFFSET + 1;
-    /** {@code dxfer_len}: room for the answer. */
+    /** {@code dxfer_len}: the size of the data buffer. */
     static final int DXFER_LEN_OFFSET = 12;
-    /** {@code dxferp}: where the answer goes. */
+    /** {@code dxferp}: the address of the data buffer. */
     static final int DXFERP_OFFSET = DXFER_LEN_OFFSET + Integer.BYTES;
-    /** {@code cmdp}: the command. */
+    /** {@code cmdp}: the address of the command block. */
     static final int CMDP_OFFSET = DXFERP_OFFSET + Long.BYTES;
-    /** {@code sbp}: where sense data go. */
+    /** {@code sbp}: the address of the sense buffer. */
     static final int SBP_OFFSET = CMDP_OFFSET + Long.BYTES;
     /** {@code timeout}: milliseconds. */
     static final int TIMEOUT_OFFSET = SBP_OFFSET + Long.BYTES;
-    /** {@code status}: SCSI's, one byte; 0 is good. */
+    /** {@code status} (u8): the SCSI status; 0 for success. */
     static final int STATUS_OFFSET = 64;
-    /** {@code sb_len_wr}: bytes of sense data, one byte. */
+    /** {@code sb_len_wr} (u8): the length of the returned sense data. */
     static final int SB_LEN_WR_OFFSET = 67;
-    /** {@code host_status}: the adapter's, two bytes; 0 is good. */
+    /** {@code host_status} (u16): the host adapter's status; 0 for success. */
     static final int HOST_STATUS_OFFSET = SB_LEN_WR_OFFSET + 1;
     /** {@code sizeof(struct sg_io_hdr)}. */
     static final int SIZE_BYTES = 88;

@@ -13,13 +13,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * {@code statvfs(3)}: what a file system has and has left. Counts are the kernel's unsigned ones: a negative number
- * here is a count beyond {@link Long#MAX_VALUE}.
+ * The result of {@code statvfs(3)}: a file system's capacity and free space. Counts are unsigned, so a negative value
+ * exceeds {@link Long#MAX_VALUE}.
  *
- * @param fragmentBytes       the unit of the block counts
- * @param freeBlockCount      free blocks, those kept for root included
- * @param availableBlockCount free blocks for everybody
- * @param readOnly            whether it is mounted without writing
+ * @param fragmentBytes the unit of the block counts
+ * @param freeBlockCount the free blocks, including those reserved for root
+ * @param availableBlockCount the free blocks available to unprivileged users
  */
 public record StatVfs(
         long fragmentBytes,
@@ -34,9 +33,9 @@ public record StatVfs(
             Libc.downcall("statvfs", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));
 
     /**
-     * Asks for the file system that a path is on. May block for as long as the file system does.
+     * Queries the file system that holds a path. Blocks if the file system hangs.
      *
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @throws IOException if the call fails or the platform is not supported
      */
     public static StatVfs of(final Path path) throws IOException {
         try (Arena arena = Arena.ofConfined()) {

@@ -1,9 +1,9 @@
 package io.stowage.probe.linux;
 
 /**
- * {@code struct statvfs} as the C library fills it on 64-bit Linux, little endian. Source: glibc's {@code
- * bits/statvfs.h} ({@code sys/statvfs.h}); musl lays the part read here out alike. The kernel's own {@code struct
- * statfs} ({@code include/uapi/asm-generic/statfs.h}) is what it is filled from.
+ * The layout of the C library's {@code struct statvfs} on 64-bit little-endian Linux. Source: glibc's
+ * {@code bits/statvfs.h} ({@code sys/statvfs.h}); the fields read here are the same in musl. The library fills it from
+ * the kernel's {@code struct statfs} ({@code include/uapi/asm-generic/statfs.h}).
  *
  * <pre>
  *   0                   8                   16                  24                  32
@@ -27,15 +27,15 @@ final class StatVfsLayout {
     static final int F_FRSIZE_OFFSET = F_BSIZE_OFFSET + Long.BYTES;
     /** {@code f_blocks}: all blocks. */
     static final int F_BLOCKS_OFFSET = F_FRSIZE_OFFSET + Long.BYTES;
-    /** {@code f_bfree}: free blocks, those kept for root included. */
+    /** {@code f_bfree}: free blocks, including those reserved for root. */
     static final int F_BFREE_OFFSET = F_BLOCKS_OFFSET + Long.BYTES;
-    /** {@code f_bavail}: free blocks for everybody. */
+    /** {@code f_bavail}: free blocks for unprivileged users. */
     static final int F_BAVAIL_OFFSET = F_BFREE_OFFSET + Long.BYTES;
     /** {@code f_files}: all inodes. */
     static final int F_FILES_OFFSET = F_BAVAIL_OFFSET + Long.BYTES;
     /** {@code f_ffree}: free inodes. */
     static final int F_FFREE_OFFSET = F_FILES_OFFSET + Long.BYTES;
-    /** {@code f_favail}: free inodes for everybody. */
+    /** {@code f_favail}: free inodes for unprivileged users. */
     static final int F_FAVAIL_OFFSET = F_FFREE_OFFSET + Long.BYTES;
     /** {@code f_fsid}: the file system's id. */
     static final int F_FSID_OFFSET = F_FAVAIL_OFFSET + Long.BYTES;
@@ -46,9 +46,8 @@ final class StatVfsLayout {
 
     private static final int SPARE_BYTES = 6 * Integer.BYTES;
 
-    /** All of the struct. */
+    /** {@code sizeof(struct statvfs)}. */
     static final int SIZE_BYTES = F_NAMEMAX_OFFSET + Long.BYTES + SPARE_BYTES;
-    /** The struct's alignment. */
     static final int ALIGNMENT_BYTES = Long.BYTES;
 
     /** {@code ST_RDONLY}, a bit of {@code f_flag}. */

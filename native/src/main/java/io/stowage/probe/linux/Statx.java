@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** {@code statx(2)}: on which mount a path is, and how direct I/O on a file must be aligned. Thread-safe. */
+/** Calls {@code statx(2)} to find a path's mount and a file's direct I/O alignment. Thread-safe. */
 public final class Statx {
     // int statx(int dirfd, const char *path, int flags, unsigned int mask, struct statx *buffer)
     private static final MethodHandle STATX =
@@ -24,25 +24,25 @@ public final class Statx {
     private Statx() {}
 
     /**
-     * Where a path lies.
+     * The mount and file type of a path.
      *
-     * @param mountId the mount's id in {@code mountinfo}; empty before Linux 5.8
+     * @param mountId the mount's ID in {@code mountinfo}; empty before Linux 5.8
      * @param directory whether the path is a directory
      */
     public record Place(OptionalLong mountId, boolean directory) {}
 
     /**
-     * What the kernel says of direct I/O on a file.
+     * The alignment that direct I/O on a file requires. Values are 0 if the file does not support direct I/O.
      *
-     * @param memoryBytes alignment of the buffer; 0 if the file cannot be read or written directly
-     * @param offsetBytes alignment of offset and length; 0 if the file cannot be read or written directly
+     * @param memoryBytes the alignment of buffers
+     * @param offsetBytes the alignment of offsets and lengths
      */
     public record DirectAlignment(int memoryBytes, int offsetBytes) {}
 
     /**
-     * Finds the mount of a path; follows symbolic links, mounts nothing.
+     * Finds the mount of a path. Follows symbolic links, but triggers no automount.
      *
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @throws IOException if the call fails or the platform is not supported
      */
     public static Place placeOf(final Path path) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
@@ -62,10 +62,10 @@ public final class Statx {
     }
 
     /**
-     * Asks how direct I/O on a file must be aligned.
+     * Returns the direct I/O alignment of a file; empty if the kernel (before Linux 6.1) or the file system does not
+     * report it.
      *
-     * @return the alignment; empty if the kernel (before Linux 6.1) or the file system does not say
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @throws IOException if the call fails or the platform is not supported
      */
     public static Optional<DirectAlignment> directAlignmentOf(final OpenFile file) throws IOException {
         try (Arena arena = Arena.ofConfined()) {

@@ -1,8 +1,8 @@
 package io.stowage.probe.linux;
 
 /**
- * {@code struct statx}, the fields read here. Fixed-width types, so the same on all processors. Source: {@code
- * include/uapi/linux/stat.h}.
+ * The layout of the fields of {@code struct statx} that are read here, which is the same on all architectures. Source:
+ * {@code include/uapi/linux/stat.h}.
  *
  * <pre>
  *   0          4          8                     28      30
@@ -29,7 +29,7 @@ final class StatxLayout {
 
     // a spare u16; stx_ino, stx_size, stx_blocks, stx_attributes_mask
     private static final int BEFORE_TIMES_BYTES = Short.BYTES + 4 * Long.BYTES;
-    // four times of 16 bytes; stx_rdev_major, stx_rdev_minor, stx_dev_major, stx_dev_minor
+    // four timestamps of 16 bytes; stx_rdev_major, stx_rdev_minor, stx_dev_major, stx_dev_minor
     private static final int TIMES_AND_DEVICES_BYTES = 4 * 2 * Long.BYTES + 4 * Integer.BYTES;
 
     /** {@code stx_mnt_id}: the id of the mount, as in {@code mountinfo}. */
@@ -39,9 +39,8 @@ final class StatxLayout {
     /** {@code stx_dio_offset_align}: alignment of file offsets and lengths for direct I/O, bytes. */
     static final int STX_DIO_OFFSET_ALIGN_OFFSET = STX_DIO_MEM_ALIGN_OFFSET + Integer.BYTES;
 
-    /** All of the struct: fixed for ever, newer fields take from the spare ones. */
+    /** {@code sizeof(struct statx)}, which is fixed: new fields replace its padding. */
     static final int SIZE_BYTES = 256;
-    /** The struct's alignment. */
     static final int ALIGNMENT_BYTES = Long.BYTES;
 
     /** {@code STATX_TYPE}: ask for the type bits of the mode. */
@@ -52,9 +51,9 @@ final class StatxLayout {
     static final int STATX_DIOALIGN = 0x2000;
     /** {@code AT_FDCWD}: a path relative to the working directory. */
     static final int AT_FDCWD = -100;
-    /** {@code AT_NO_AUTOMOUNT}: do not mount what an automounter watches. */
+    /** Prevents the lookup from triggering an automount. */
     static final int AT_NO_AUTOMOUNT = 0x800;
-    /** {@code AT_EMPTY_PATH}: the descriptor itself. */
+    /** With an empty path, queries the file descriptor itself. */
     static final int AT_EMPTY_PATH = 0x1000;
     /** {@code S_IFMT}: the type bits of a mode. */
     static final int S_IFMT = 0xf000;

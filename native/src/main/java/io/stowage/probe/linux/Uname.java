@@ -10,21 +10,21 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
 /**
- * {@code uname(2)}: the host's name and its kernel.
+ * The result of {@code uname(2)}: the host name and kernel version.
  *
- * @param system as in "Linux"
- * @param hostName the host's name, without a domain as a rule
- * @param release the kernel's release, as in "6.12.0"
- * @param machine the processor's family, as in "x86_64"
+ * @param system such as "Linux"
+ * @param hostName the host name, usually without a domain
+ * @param release the kernel release, such as "6.12.0"
+ * @param machine the processor architecture, such as "x86_64"
  */
 public record Uname(String system, String hostName, String release, String machine) {
     // int uname(struct utsname *buffer)
     private static final MethodHandle UNAME = Libc.downcall("uname", FunctionDescriptor.of(JAVA_INT, ADDRESS));
 
     /**
-     * Asks the kernel.
+     * Calls {@code uname}.
      *
-     * @throws IOException if the kernel refuses or this system is not supported
+     * @throws IOException if the call fails or the platform is not supported
      */
     public static Uname current() throws IOException {
         try (Arena arena = Arena.ofConfined()) {

@@ -2,20 +2,20 @@ package io.stowage.probe.linux;
 
 import java.io.IOException;
 
-/** A native call that this system, or the way this JVM was started, does not offer. */
+/** Thrown when a native call is unavailable on this platform or with this JVM's options. */
 public final class UnsupportedSystemException extends IOException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Says what is missing.
+     * Creates the exception.
      *
-     * @param message one line, with what to do about it
+     * @param message one line with the cause and a remedy
      */
     UnsupportedSystemException(final String message) {
         super(message);
     }
 
-    /** The exception of a system that is none of {@link Platform}'s. */
+    /** Returns the exception which reports that the current {@link Platform} is not supported. */
     public static UnsupportedSystemException ofThisSystem() {
         return new UnsupportedSystemException(Platform.unsupportedReason());
     }

@@ -1,8 +1,8 @@
 package io.stowage.probe.linux;
 
 /**
- * {@code struct utsname}: six texts of 65 bytes, each ended by a zero. Source: {@code include/uapi/linux/utsname.h}
- * ({@code struct new_utsname}), {@code sys/utsname.h}.
+ * The layout of {@code struct utsname}: six NUL-terminated strings of 65 bytes. Sources:
+ * {@code include/uapi/linux/utsname.h} ({@code struct new_utsname}), {@code sys/utsname.h}.
  *
  * <pre>
  *   0          65         130        195        260        325        390
@@ -12,7 +12,7 @@ package io.stowage.probe.linux;
  * </pre>
  */
 final class UtsnameLayout {
-    /** Every text, with its zero. */
+    /** The size of each string, including its terminating NUL. */
     static final int TEXT_BYTES = 65;
     /** {@code sysname}, as in "Linux". */
     static final int SYSNAME_OFFSET = 0;
@@ -24,9 +24,9 @@ final class UtsnameLayout {
     static final int VERSION_OFFSET = RELEASE_OFFSET + TEXT_BYTES;
     /** {@code machine}, as in "x86_64". */
     static final int MACHINE_OFFSET = VERSION_OFFSET + TEXT_BYTES;
-    /** {@code domainname}: of NIS, not of DNS. */
+    /** {@code domainname}: the NIS domain, not the DNS domain. */
     static final int DOMAINNAME_OFFSET = MACHINE_OFFSET + TEXT_BYTES;
-    /** All of the struct. */
+    /** {@code sizeof(struct utsname)}. */
     static final int SIZE_BYTES = DOMAINNAME_OFFSET + TEXT_BYTES;
 
     private UtsnameLayout() {}

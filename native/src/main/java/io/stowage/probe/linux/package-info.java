@@ -1,8 +1,7 @@
 /**
- * The kernel's calls through the Foreign Function &amp; Memory API: one class for each family of system calls, one
- * {@code XLayout} for each struct. Each method makes its call, checks the result and throws {@link java.io.IOException}
- * with the reason; nothing here knows of probes. For the package above only; other modules use
- * {@code io.stowage.probe}.
+ * Linux system calls through the Foreign Function and Memory API, with one class for each family of calls and one
+ * {@code XLayout} class for each struct. A failed call throws {@link java.io.IOException} with the reason. This package
+ * is independent of the probes and intended only for them; other modules should use {@code io.stowage.probe}.
  */
 @NullMarked
 package io.stowage.probe.linux;

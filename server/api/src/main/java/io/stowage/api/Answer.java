@@ -10,7 +10,7 @@ import java.util.Map;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a request is answered with: a status, headers of its own, and one line of JSON. Immutable. */
+/** An immutable HTTP response of the API: a status, extra headers, and a body that is normally one line of JSON. */
 final class Answer {
     private final HttpResponseStatus status;
     private final Map<String, String> headers;
@@ -29,12 +29,12 @@ final class Answer {
                 (line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A piece of a file, in place of JSON. */
+    /** Returns a 200 response with a binary body. */
     static Answer ofBytes(final byte[] bytes) {
         return new Answer(HttpResponseStatus.OK, Map.of("content-type", "application/octet-stream"), bytes);
     }
 
-    /** With the status that fits the reply of the host. */
+    /** Wraps an engine reply, with the HTTP status that matches its result. */
     static Answer ofReply(final ObjectNode reply) {
         return of(
                 statusOf(
@@ -43,12 +43,12 @@ final class Answer {
                 reply);
     }
 
-    /** The door's own word, in the form of a reply. */
+    /** Builds a JSON body in the format of an engine reply, for results that the listener generates itself. */
     static ObjectNode line(final String result, final String message) {
         return JsonNodeFactory.instance.objectNode().put("result", result).put("message", message);
     }
 
-    /** 503 is for what passes by itself: clients repeat that one. */
+    /** Maps a result to an HTTP status. Transient failures get 503, which clients retry. */
     static HttpResponseStatus statusOf(final ResultCode result, final Reason reason) {
         return switch (result) {
             case OK, PARTIAL -> HttpResponseStatus.OK;
@@ -86,7 +86,7 @@ final class Answer {
         return headers;
     }
 
-    /** Not a copy. */
+    /** Returns the body without copying it. */
     byte[] body() {
         return body;
     }

@@ -25,7 +25,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Answers the {@link ClusterRoute}s, which do for a TLS client what needs Aeron or the server's files. Blocks, so it is not for the listener's thread. */
+/**
+ * Handles the {@link ClusterRoute}s: operations that need Aeron or the server's files, which a TLS client cannot
+ * perform itself. They block, so must not run on the listener's thread.
+ */
 final class ClusterRequests implements AutoCloseable {
     private static final int PIECE_BYTES = 1 << 20;
 
@@ -34,7 +37,7 @@ final class ClusterRequests implements AutoCloseable {
     private final String configuration;
     private final OutgoingBackup backup;
 
-    /** The configuration is the text of the server's settings, which a backup includes. */
+    /** Creates the handler. {@code configuration} is the text of the server's settings, which backups include. */
     ClusterRequests(final DoorHost host, final HttpsLimits limits, final String configuration) {
         this.host = host;
         this.limits = limits;

@@ -22,7 +22,7 @@ enum ClusterRoute {
         this.path = PREFIX + name;
     }
 
-    /** The routes with this path; none if it is not one of theirs. */
+    /** Returns the routes with this path, one for each HTTP method; empty if it is not a cluster route. */
     static List<ClusterRoute> at(final String path) {
         return Stream.of(values()).filter(route -> route.path.equals(path)).toList();
     }
@@ -31,7 +31,9 @@ enum ClusterRoute {
         return HttpMethod.valueOf(method);
     }
 
-    /** Every member tells what it sees of the others, also while there is no leader. */
+    /**
+     * Returns whether only the leader serves this route. Any member can list the members, even when there is no leader.
+     */
     boolean needsLeader() {
         return this != MEMBERS;
     }

@@ -17,7 +17,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** The frames of one request in a session. Its caller knows nothing of sessions, so what a new one needs is done here. */
+/**
+ * Sends the frames of one HTTP request over a cached session. HTTP clients are unaware of sessions, so this class
+ * reconnects an extent manager when its session is new.
+ */
 final class Conversation implements FrameTarget {
     private static final int HEADER_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH;
 
@@ -27,7 +30,7 @@ final class Conversation implements FrameTarget {
     private long correlationId;
     private long listingBytes;
 
-    /** The first frame gets the correlation id, and each further one the next. */
+    /** Creates an exchange whose frames get consecutive correlation IDs, starting at {@code correlationId}. */
     Conversation(
             final KeptSession session, final Speaker speaker, final long correlationId, final int maxListingBytes) {
         this.session = session;
@@ -56,7 +59,7 @@ final class Conversation implements FrameTarget {
             reply = session.call(frame, length, id);
         }
         if (headerOf(reply).reason() == Reason.SESSION_SUPERSEDED) {
-            // It is of no use any more, not even to connect again.
+            // A superseded session is unusable, even for reconnecting.
             session.close();
         }
         listingBytes += Templates.isQuery(templateId) ? reply.capacity() : 0;
@@ -68,7 +71,7 @@ final class Conversation implements FrameTarget {
         listingBytes -= bytes;
     }
 
-    /** What the door itself has to know. */
+    /** Returns a query client on this session, for the listener's own lookups. */
     BlockingQueries queries() {
         return BlockingQueries.over((frame, length) -> {
             new CommandHeaderEncoder()
@@ -80,8 +83,9 @@ final class Conversation implements FrameTarget {
     }
 
     /**
-     * The engine wants an extent manager to connect in each new session, as the SDK does. That is done here for one that is known in this very
-     * incarnation, with the capabilities that it told. Any other has to connect by itself.
+     * Sends the ConnectEm that the engine requires in each new session, and returns whether it succeeded. This is done
+     * only for an extent manager that is already known in the same incarnation, with its reported capabilities. Any
+     * other must connect itself.
      */
     private boolean reconnects(final CommandHeaderDecoder refused) {
         final int em = (int) refused.sender();

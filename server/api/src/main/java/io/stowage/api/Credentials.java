@@ -20,16 +20,19 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Which roles a request has proved. Each request is asked anew, so a secret that was withdrawn ends at once. */
+/**
+ * Authenticates HTTPS requests and determines their roles. Every request is checked, so revoking a secret takes effect
+ * immediately.
+ */
 final class Credentials {
-    /** The mightiest first. Members do not speak here. */
+    /** The roles that may use this API, most privileged first. Cluster members do not use it. */
     private static final List<Role> ROLES =
             List.of(Role.OPERATOR, Role.EXTENT_MANAGER, Role.SERVICE_MANAGER, Role.CHUNK);
 
-    /** The secret, or its whole line in the file. */
+    /** Matches a bearer token: either the secret alone, or its whole line from the secrets file. */
     private static final Pattern BEARER = Pattern.compile("(?i)bearer +(?:[a-z_]+ *= *)?([0-9a-f]+)");
 
-    /** A secret that is wrong tells nothing of its role. */
+    /** The claim under which authentication attempts are logged, because a wrong secret identifies no role. */
     private static final ClientClaim NOBODY = new ClientClaim(Protocol.VERSION, 0, 0, Role.NULL_VAL, 0, 0);
 
     private static final String HOW =
@@ -43,9 +46,12 @@ final class Credentials {
         this.refusals = refusals;
     }
 
-    /** At least one, in the order of {@link #ROLES}. A secret counts before a certificate. */
+    /**
+     * Returns the request's authenticated roles, most privileged first, or throws {@link Refused} if it has none. A
+     * secret takes precedence over a certificate.
+     */
     List<Role> rolesOf(final HttpHeaders headers, final InetAddress address, final Set<Role> certified) {
-        // A browser would lend any page its place on this machine, or its certificate.
+        // Reject browsers: any web page could otherwise use the browser's loopback access or client certificate.
         if (headers.contains(HttpHeaderNames.ORIGIN)) {
             throw new Refused(
                     HttpResponseStatus.FORBIDDEN,
@@ -80,7 +86,7 @@ final class Credentials {
                 .with("www-authenticate", "Bearer");
     }
 
-    /** Empty where the header holds none. */
+    /** Extracts the secret from an Authorization header; empty if the header has none. */
     private static byte[] secretIn(final String header) {
         final Matcher bearer = BEARER.matcher(header);
         return bearer.matches() && bearer.group(1).length() % 2 == 0
@@ -88,7 +94,7 @@ final class Credentials {
                 : new byte[0];
     }
 
-    /** Takes as long however much of the secret is right. */
+    /** Returns whether the secret is valid for the role, using a constant-time comparison. */
     private static boolean isOf(final Role role, final byte[] secret, final Secrets known) {
         return known.accepted(role, 0).stream().anyMatch(accepted -> MessageDigest.isEqual(secret, accepted));
     }

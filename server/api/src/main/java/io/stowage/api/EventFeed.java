@@ -24,16 +24,22 @@ final class EventFeed {
     static final String RESYNC = "RESYNC";
     static final long MAX_WAIT_MS = 60_000;
 
-    /** Concurrent polls of one role. They are counted apart from other requests, which they would otherwise starve. */
+    /**
+     * The limit on concurrent polls for one role. Polls have their own quota, so that they cannot starve other
+     * requests.
+     */
     static final int MAX_POLLS = 256;
 
-    /** A page ends with the first log entry that reaches this many events. */
+    /** The soft limit on events in a page. The events of one log entry are never split across pages. */
     static final int PAGE_EVENTS = 1_000;
 
     private static final List<String> PARAMETERS = List.of("after", "time", "waitMs", "em");
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** A reply names its position just before the history has it, and a new leader may still be applying entries. */
+    /**
+     * How long to wait for the history to reach a client's position. A reply can report a position just before the
+     * history has it, and a new leader may still be applying entries.
+     */
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final DoorHost host;
@@ -80,7 +86,7 @@ final class EventFeed {
         return answer;
     }
 
-    /** Waiting requests are answered at once. */
+    /** Makes waiting polls return immediately, for shutdown. */
     void stop() {
         isStopping = true;
     }
@@ -106,7 +112,10 @@ final class EventFeed {
         }
     }
 
-    /** A member that has lost the lead sees no new entries, perhaps for long. The client's next request is redirected. */
+    /**
+     * Returns whether a poll may keep waiting. It ends when this member loses leadership, because new entries may not
+     * arrive for a long time; the client's next request is redirected.
+     */
     private boolean mayWait(final long beganNs, final long waitNs) {
         return System.nanoTime() - beganNs < waitNs && !isStopping && host.isLeading();
     }
@@ -118,7 +127,7 @@ final class EventFeed {
             if (last != null && events.size() >= PAGE_EVENTS && !last.cause().equals(event.cause())) {
                 return new Page(events, last.cause());
             }
-            // The engine sends an event for several roles once to each.
+            // The engine sends one copy of an event to each role that it is for.
             final boolean isCopy =
                     last != null && last.role() != event.role() && last.frame().equals(event.frame());
             if (concerns(event, role, em) && !isCopy) {
@@ -128,7 +137,10 @@ final class EventFeed {
         return new Page(events, all.end());
     }
 
-    /** What a session of the role would get. Operators also get what goes to all extent managers or service managers. */
+    /**
+     * Returns whether a session of this role and extent manager would receive the event. Operators also receive
+     * broadcasts to extent managers and service managers.
+     */
     private static boolean concerns(final Event event, final Role role, final int em) {
         return (event.id() == 0 || event.id() == em)
                 && (event.role() == role || (role == Role.OPERATOR && event.role() != Role.CHUNK));

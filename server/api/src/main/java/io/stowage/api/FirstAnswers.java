@@ -6,7 +6,10 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The answers to one role's commands that took effect, by their idempotency keys. The oldest gives way. Any thread. */
+/**
+ * Caches the responses to one role's successful commands by idempotency key, so that a retry gets the same response.
+ * The oldest entries are evicted first. Thread-safe.
+ */
 final class FirstAnswers {
     private final HttpsLimits limits;
     private final LongSupplier clockNs;
@@ -20,7 +23,10 @@ final class FirstAnswers {
         this.clockNs = clockNs;
     }
 
-    /** Key and line are digests. Null: the key is new, or forgotten. */
+    /**
+     * Returns the cached response, or null if the key is new or was evicted. Both arguments are digests. Throws
+     * {@link Refused} if the key was used with a different request.
+     */
     synchronized @Nullable Answer find(final UUID key, final UUID line) {
         trim();
         final First first = answers.get(key);
@@ -32,7 +38,7 @@ final class FirstAnswers {
         return first == null ? null : first.answer();
     }
 
-    /** Of a key that was not found. */
+    /** Caches a response. The key must not be in the cache yet. */
     synchronized void keep(final UUID key, final UUID line, final Answer answer) {
         answers.put(key, new First(line, answer, clockNs.getAsLong()));
         bytes += answer.body().length;

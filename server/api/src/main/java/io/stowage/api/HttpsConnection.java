@@ -28,17 +28,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection, on the door's thread: one request after the other. Each wait for the caller has a deadline. A request that comes before the last
- * was answered (pipelining) is not run; that answer closes the connection, which tells an HTTP client to send the rest again.
+ * Handles one HTTPS connection on the listener's thread, one request at a time, with a timeout on every wait for the
+ * client. Pipelined requests are not run: the response in progress closes the connection, which makes an HTTP client
+ * resend them.
  */
 final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
-    /** After the last answer, for the caller to read it and close. */
+    /** How long the connection stays open after the final response, so that the client can read it and close. */
     private static final Duration LINGER = Duration.ofSeconds(2);
 
     private static final int MAX_ADDRESS_BYTES = 2 << 10;
     private static final int MAX_HEADER_BYTES = 8 << 10;
 
-    /** So many bodies of the greatest length are dropped; then the caller is cut off. */
+    /** The connection is closed after discarding this many times the maximum body size. */
     private static final long DROPPED_BODIES = 4;
 
     private enum State {
@@ -46,9 +47,9 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         IDLE,
         /** Waits for the rest of a body. */
         READING,
-        /** Another thread has the request. */
+        /** A worker thread is processing the request. */
         WORKING,
-        /** The caller has not read all of its answer. */
+        /** The response is being written. */
         WRITING
     }
 
@@ -63,10 +64,16 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     private boolean keepsAlive;
     private boolean hasInputEnded;
 
-    /** Most clients read only when they have sent all of their body, however slow the link: closed before, they see no reason. */
+    /**
+     * True if the client may still be sending a refused body. Most clients read the response only after sending the
+     * whole body, so closing early would hide the error.
+     */
     private boolean mayStillSend;
 
-    /** When the connection was accepted or last answered. The next request is no older, however long the network has delayed it. */
+    /**
+     * The time when the connection was accepted or last responded. The next request cannot have been sent earlier,
+     * however long the network delays it.
+     */
     private long idleSinceNs;
 
     private @Nullable Future<?> deadline;
@@ -126,7 +133,8 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
     @Override
     public void channelInactive(final ChannelHandlerContext context) {
         cancelDeadline();
-        // Else the answer leaves the place: work that has begun goes on, and a repeat finds its result.
+        // In later states, sending the response releases the permit. Work in progress continues, so that a retry finds
+        // its result.
         if (state == State.READING) {
             leave();
         }
@@ -169,7 +177,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         admitted.place().hold(bytes);
     }
 
-    /** Before the request has arrived whole, so it is the last of its connection. */
+    /** Refuses a request that has not fully arrived. The connection accepts no further requests. */
     private void refuse(final ChannelHandlerContext context, final Refused refused) {
         decoder.dropTheRest();
         body = new ByteArrayOutputStream(0);
@@ -215,7 +223,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
         });
     }
 
-    /** Replaces the deadline. */
+    /** Schedules {@code then} as the connection's timeout action, replacing any previous one. */
     private void after(final Duration time, final ChannelHandlerContext context, final Runnable then) {
         cancelDeadline();
         if (context.channel().isActive()) {
@@ -237,7 +245,7 @@ final class HttpsConnection extends SimpleChannelInboundHandler<HttpObject> {
                         + " s, and nothing was done; check its Content-Length");
     }
 
-    /** Netty's words are not repeated: they may quote a header, and so a secret. */
+    /** Refuses malformed HTTP. Netty's error message is not passed on, because it may quote a header with a secret. */
     private static void requireDecoded(final HttpObject part) {
         if (part.decoderResult().cause() instanceof TooLongFrameException) {
             throw Refused.malformed(

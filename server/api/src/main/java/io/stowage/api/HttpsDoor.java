@@ -22,7 +22,10 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What all connections share that speak JSON over HTTPS: who is let in, and the threads that answer. */
+/**
+ * Serves the JSON API over HTTPS. It holds the state that all connections share: authentication, request quotas,
+ * sessions and worker threads.
+ */
 public final class HttpsDoor implements HttpsSide {
     static final String THREAD_NAME = "stowage-https";
 
@@ -37,10 +40,10 @@ public final class HttpsDoor implements HttpsSide {
     private final ClusterRequests cluster;
     private final EventFeed events;
 
-    /** A request that was let in, and has a place until that is left. */
+    /** An authenticated request, with the quota permit that it holds until its response is written. */
     record Admitted(List<Role> roles, RequestHead head, String target, Share.Place place, long sentAfterNs) {}
 
-    /** The configuration is the text of the server's settings, which a backup includes. */
+    /** Creates the listener. {@code configuration} is the text of the server's settings, which backups include. */
     public HttpsDoor(final DoorHost host, final String configuration) {
         this(host, configuration, HttpsLimits.USUAL);
     }
@@ -50,7 +53,8 @@ public final class HttpsDoor implements HttpsSide {
         this.limits = limits;
         final SessionContext settings = host.context().sessions();
         credentials = new Credentials(settings::secrets, settings.refusals());
-        // The shares bound their number: one for each request under way, and one that tends the sessions.
+        // The request quotas bound the pool: one thread for each request in progress, and one that maintains the
+        // sessions.
         threads = new ThreadPoolExecutor(
                 0,
                 Integer.MAX_VALUE,
@@ -70,7 +74,10 @@ public final class HttpsDoor implements HttpsSide {
         HttpPipeline.install(channel, decoder, new HttpsConnection(this, caller, decoder, limits));
     }
 
-    /** Looks at the headers of a request, before any of its body is kept. On the door's thread. */
+    /**
+     * Authenticates a request, checks its headers and acquires a quota permit, before any of its body is buffered.
+     * Throws {@link Refused} on failure. Runs on the listener's thread.
+     */
     Admitted admit(final HttpRequest request, final Caller caller, final long sentAfterNs) {
         final List<Role> roles = credentials.rolesOf(request.headers(), caller.address(), caller.certified());
         caller.admit();
@@ -84,7 +91,9 @@ public final class HttpsDoor implements HttpsSide {
         return new Admitted(roles, head, request.uri(), share.enter(), sentAfterNs);
     }
 
-    /** Does not wait. Whatever happens, there is an answer. */
+    /**
+     * Processes a request asynchronously. The future always completes with a response, even after an internal error.
+     */
     CompletableFuture<Answer> answer(final Admitted request, final byte[] body) {
         return CompletableFuture.supplyAsync(
                         () -> route(request, body), request.head().isForEvents() ? Thread::startVirtualThread : threads)
@@ -111,7 +120,10 @@ public final class HttpsDoor implements HttpsSide {
                 : requests.answer(request.roles(), head, body, request.place(), request.sentAfterNs());
     }
 
-    /** Nothing was done, and the reason that it gives, such as a session that could not be opened, would mislead. */
+    /**
+     * Returns whether this is a 503 from a member that is no longer the leader. Such a request had no effect, and its
+     * own reason, such as a failure to open a session, would mislead.
+     */
     private boolean isOfLostLeadership(final Answer answer) {
         return answer.status().equals(HttpResponseStatus.SERVICE_UNAVAILABLE) && !host.isLeading();
     }
@@ -141,7 +153,10 @@ public final class HttpsDoor implements HttpsSide {
         return new Refused(Answer.of(HttpResponseStatus.TEMPORARY_REDIRECT, line)).with("location", location);
     }
 
-    /** Returns when all sessions have ended, for the host closes their Aeron client next. */
+    /**
+     * Stops the listener and waits, up to a timeout, for its sessions to close, because the host closes their Aeron
+     * client next.
+     */
     @Override
     public void close() {
         events.stop();

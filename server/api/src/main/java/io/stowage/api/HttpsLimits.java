@@ -3,19 +3,21 @@ package io.stowage.api;
 import java.time.Duration;
 
 /**
- * What callers may use up. Each role has all of it for itself, so that none can shut out another.
+ * The resource limits and timeouts of the HTTPS API. They apply to each role separately, so that one role cannot starve
+ * another.
  *
- * @param bodyBytes     of one request.
- * @param requests      under way: from the end of their headers until their answers are written.
- * @param bufferedBytes of the bodies and answers of those requests together.
- * @param listingBytes  of the pages of one listing, as frames.
- * @param sessions      that are kept open.
- * @param idle          after which a session ends, and a thread.
- * @param keys          answers that are kept for repeats.
- * @param keptBytes     of those answers together.
- * @param keptFor       how long each is kept.
- * @param patience      with a caller: for its headers, for its body, and until it has read its answer.
- * @param timeout       for the host: to open a session, to have one free, and to answer a frame.
+ * @param bodyBytes the maximum size of a request body.
+ * @param requests the maximum number of requests in progress, from the end of the headers until the response is
+ *     written.
+ * @param bufferedBytes the maximum total size of those requests' bodies and responses.
+ * @param listingBytes the maximum size of all pages of one listing, as binary frames.
+ * @param sessions the maximum number of cached sessions.
+ * @param idle the idle time after which a session or worker thread ends.
+ * @param keys the maximum number of responses cached by idempotency key.
+ * @param keptBytes the maximum total size of those responses.
+ * @param keptFor how long each response is cached.
+ * @param patience the timeout for a client to send its headers, to send its body, and to read the response.
+ * @param timeout the timeout for opening a session, for waiting until it is free, and for the engine's reply.
  */
 record HttpsLimits(
         int bodyBytes,
@@ -31,7 +33,7 @@ record HttpsLimits(
         Duration timeout) {
     private static final int MIB = 1 << 20;
 
-    /** A body holds the longest report, 16,384 rows. */
+    /** The default limits. The body limit fits the largest space report, of 16,384 rows. */
     static final HttpsLimits USUAL = new HttpsLimits(
             4 * MIB,
             32,

@@ -20,7 +20,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 
-/** Answers requests that have arrived whole. Waits, so it is not for the door's thread. */
+/**
+ * Runs fully received HTTPS commands and queries against the engine. It blocks, so must not run on the listener's
+ * thread.
+ */
 final class HttpsRequests {
     private final KeptSessions sessions;
     private final HttpsLimits limits;
@@ -32,10 +35,12 @@ final class HttpsRequests {
     }
 
     /**
-     * The answer, whose bytes the place holds from then on.
+     * Runs a request, and charges the size of its response to the quota permit.
      *
-     * @param roles of the caller, the mightiest first. That one speaks, unless the line is for another of them.
-     * @param sentAfterNs the earliest time at which the caller can have sent it. A late query does no harm, so it matters only for commands.
+     * @param roles the client's roles, most privileged first. The first is used unless the request is meant for another
+     *     of them.
+     * @param sentAfterNs the earliest time at which the client can have sent the request. It is ignored for queries,
+     *     which are harmless when late.
      */
     Answer answer(
             final List<Role> roles,
@@ -72,8 +77,9 @@ final class HttpsRequests {
     }
 
     /**
-     * A speaker's requests take turns, so a repeat finds the answer also if it came while the first was under way. The key gives the correlation
-     * id too: by that the engine knows a repeated give-back or delta where this door has forgotten it.
+     * Runs a command that has an idempotency key, or returns its cached response. Requests of one session key are
+     * serialised, so even a concurrent retry finds the response. The correlation ID is derived from the key, so that
+     * the engine detects a repeated release or delta that is no longer in this cache.
      */
     private Answer runOnce(final RequestLine line, final Speaker speaker, final String key, final KeptSession session) {
         final FirstAnswers answers =
@@ -86,14 +92,17 @@ final class HttpsRequests {
             return first.with("idempotent-replayed", "true");
         }
         final Answer answer = run(line, speaker, conversation(session, speaker, keyDigest.getMostSignificantBits()));
-        // What was refused has changed nothing, and its repeat deserves a new try.
+        // A refused command changed nothing, so a retry should run it again.
         if (answer.isOk()) {
             answers.keep(keyDigest, lineDigest, answer);
         }
         return answer;
     }
 
-    /** A report in between has freed what it did not name: the first answer would promise space that others may have by now. */
+    /**
+     * Refuses to replay a reservation's response if its space version is no longer open. A report may have freed the
+     * space, which others may have taken since.
+     */
     private static void requireStillReserved(final RequestLine line, final Conversation conversation) {
         final boolean reserves = line.templateId() == ReserveForAllocationDecoder.TEMPLATE_ID
                 || line.templateId() == ReserveForRepositionDecoder.TEMPLATE_ID;
@@ -117,7 +126,10 @@ final class HttpsRequests {
         }
     }
 
-    /** Counting from 1 in each session would make the engine take a give-back for the repeat of an equal one. */
+    /**
+     * Creates an exchange with a random correlation ID. If each session counted from 1, the engine could mistake a
+     * release for a duplicate of an earlier, identical one.
+     */
     private Conversation conversation(final KeptSession session, final Speaker speaker) {
         return conversation(session, speaker, ThreadLocalRandom.current().nextLong());
     }

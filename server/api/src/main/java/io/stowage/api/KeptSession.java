@@ -22,16 +22,22 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A session with this host, opened when a frame needs it. One frame at a time, and the caller waits for its reply. One thread at a time. */
+/**
+ * A lazily opened client session from the HTTPS listener to its own server. Calls are synchronous, one frame at a time.
+ * Not thread-safe.
+ */
 final class KeptSession implements AutoCloseable {
     private static final int HEADER_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH;
 
-    /** It neither spins nor yields: the server's own threads need the processors, and a yield on a busy machine takes milliseconds. */
+    /**
+     * The initial sleep while waiting. Waits neither spin nor yield: the server's threads need the CPUs, and a yield on
+     * a busy machine takes milliseconds.
+     */
     private static final long FIRST_PAUSE_NS = 20_000;
 
     private static final long LONGEST_PAUSE_NS = 1_000_000;
 
-    /** Nobody is there to be told of events. */
+    /** Discards events, which have no recipient on this session. */
     private static final FrameHandler DROP = (frame, offset, length) -> true;
 
     private final DoorHost host;
@@ -53,12 +59,18 @@ final class KeptSession implements AutoCloseable {
         this.isStopping = isStopping;
     }
 
-    /** The next frames belong to a request that its caller sent after this time. They are refused unless the host has led since. */
+    /**
+     * Starts a request that the client sent after {@code timeNs}. Its frames are refused unless this host has been the
+     * leader since then.
+     */
     void beginRequest(final long timeNs) {
         sentAfterNs = timeNs;
     }
 
-    /** Sends a frame under a correlation id, with the cluster filled in unless it names one. Returns a copy of the reply. */
+    /**
+     * Sends a frame with the given correlation ID, filling in the cluster ID if it is zero. Waits for the reply and
+     * returns a copy.
+     */
     DirectBuffer call(final MutableDirectBuffer frame, final int length, final long correlationId) {
         poll();
         final StowageClient open = client == null ? connect() : client;
@@ -74,7 +86,7 @@ final class KeptSession implements AutoCloseable {
         return await(open, correlationId);
     }
 
-    /** Keeps the session open, and closes one that was lost or belongs to an earlier leadership. */
+    /** Polls the session to keep it alive. Closes it if it was lost or belongs to an earlier leadership term. */
     void poll() {
         final StowageClient open = client;
         if (open != null) {
@@ -88,7 +100,7 @@ final class KeptSession implements AutoCloseable {
         }
     }
 
-    /** The next frame opens another session. */
+    /** Closes the underlying session. The next call opens a new one. */
     @Override
     public void close() {
         final StowageClient open = client;
@@ -151,7 +163,10 @@ final class KeptSession implements AutoCloseable {
         return Refused.busy("the request was dropped, because it may have been sent before the last election");
     }
 
-    /** A session that owes a reply is closed: a repeat of the request has the same correlation id, and must not get that one. */
+    /**
+     * Waits for the reply. If none arrives, closes the session, because a retry has the same correlation ID and must
+     * not receive the late reply.
+     */
     private DirectBuffer await(final StowageClient open, final long correlationId) {
         final long beganNs = System.nanoTime();
 

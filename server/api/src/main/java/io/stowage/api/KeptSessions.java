@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sessions that outlast their requests, one for each speaker; its requests take turns in it. While there are any, one thread keeps them open
- * and ends the idle ones. Any thread.
+ * A pool of sessions that are reused across HTTPS requests, one for each session key, whose requests use it in turn.
+ * While the pool is not empty, one thread keeps the sessions alive and closes idle ones. Thread-safe.
  */
 final class KeptSessions {
     private static final Logger LOG = LoggerFactory.getLogger(KeptSessions.class);
@@ -26,7 +26,7 @@ final class KeptSessions {
     private final HttpsLimits limits;
     private final Executor threads;
 
-    /** The one that was used longest ago first. */
+    /** The sessions, least recently used first. */
     private final LinkedHashMap<Speaker, Kept> kept = new LinkedHashMap<>();
 
     private boolean isTended;
@@ -36,7 +36,7 @@ final class KeptSessions {
         final KeptSession session;
         final ReentrantLock turn = new ReentrantLock(true);
 
-        /** Requests that have their turn, or wait for it. */
+        /** The number of requests that hold or await the lock. */
         int users;
 
         long usedNs;
@@ -52,7 +52,10 @@ final class KeptSessions {
         this.threads = threads;
     }
 
-    /** Waits for the speaker's session, and has it alone for the work. The time is that of {@link KeptSession#beginRequest}. */
+    /**
+     * Runs {@code work} with exclusive use of the session for a key, waiting for it if necessary. {@code sentAfterNs}
+     * is passed to {@link KeptSession#beginRequest}.
+     */
     Answer with(final Speaker speaker, final long sentAfterNs, final Function<KeptSession, Answer> work) {
         final List<Kept> displaced = new ArrayList<>();
         final Kept one = enter(speaker, displaced);
@@ -75,7 +78,7 @@ final class KeptSessions {
         }
     }
 
-    /** Requests give up waiting, and all sessions end soon. */
+    /** Begins shutdown: waiting requests give up, and all sessions are closed asynchronously. */
     void stop() {
         isStopping = true;
     }
@@ -128,7 +131,10 @@ final class KeptSessions {
         }
     }
 
-    /** Moves the idle ones to the list and returns the others; null if there are none of either, which ends the tending. */
+    /**
+     * Moves idle sessions from the pool to {@code idle}, and returns the rest. Returns null if the pool was already
+     * empty, which ends the maintenance thread.
+     */
     private synchronized @Nullable List<Kept> sortOut(final List<Kept> idle) {
         if (kept.isEmpty()) {
             isTended = false;
@@ -153,7 +159,10 @@ final class KeptSessions {
         inTurn(one, one.session::close);
     }
 
-    /** What goes wrong with one session must not leave the others untended. */
+    /**
+     * Runs a step and releases the session's lock. Failures are only logged, so that the other sessions are still
+     * maintained.
+     */
     private static void inTurn(final Kept one, final Runnable step) {
         try {
             step.run();

@@ -27,7 +27,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class OpenApi {
     static final String NAME = "openapi.json";
 
-    /** Other refusals have only a result, a reason and its figures. */
+    /**
+     * The replies that include their own fields even when refused. Other refusals have only a result, a reason and its
+     * numbers.
+     */
     private static final List<String> SENT_WHEN_REFUSED =
             List.of("ReserveForAllocationReply", "ReserveForRepositionReply", "ReportSpaceReply");
 
@@ -35,7 +38,7 @@ public final class OpenApi {
     private final ObjectNode schemas = document.withObject("/components/schemas");
     private final Authorisation authorisation = Authorisation.ofMember(false);
 
-    /** Built by the first request for it. */
+    /** A lazy holder, so that the description is built when it is first requested. */
     private static final class Served {
         static final Answer ANSWER = Answer.of(HttpResponseStatus.OK, document());
     }
@@ -62,7 +65,7 @@ public final class OpenApi {
         schemas.at("/ResultCode/enum").forEach(results::add);
     }
 
-    /** Writes the description to the file that is named. The build does this for the packages. */
+    /** Writes the description to the file given as the first argument. The build runs this for the release packages. */
     public static void main(final String[] args) throws IOException {
         final Path file = Path.of(args[0]).toAbsolutePath();
         Files.createDirectories(file.getParent());

@@ -4,7 +4,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.stowage.codecs.ResultCode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Ends a request early, with its answer. */
+/** Aborts an HTTPS request, and carries the response to send. */
 final class Refused extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -19,7 +19,7 @@ final class Refused extends RuntimeException {
         this(Answer.of(status, Answer.line(result.name(), message)));
     }
 
-    /** The same request would be refused again. */
+    /** Returns a refusal of an invalid request, which a retry would not fix. */
     static Refused malformed(final HttpResponseStatus status, final String message) {
         return new Refused(status, ResultCode.MALFORMED, message);
     }
@@ -28,19 +28,22 @@ final class Refused extends RuntimeException {
         return malformed(HttpResponseStatus.BAD_REQUEST, message);
     }
 
-    /** The field is a path such as {@code rows[3].bytes}, or empty. */
+    /**
+     * Returns a 400 refusal that names the invalid field by a path such as {@code rows[3].bytes}. The path may be
+     * empty.
+     */
     static Refused malformedField(final String field, final String message) {
         final ObjectNode line = Answer.line(ResultCode.MALFORMED.name(), message);
         return new Refused(
                 Answer.of(HttpResponseStatus.BAD_REQUEST, field.isEmpty() ? line : line.put("field", field)));
     }
 
-    /** Nothing was changed, and a later try may succeed. */
+    /** Returns a 503 refusal: nothing was changed, and a retry may succeed. */
     static Refused busy(final String why) {
         return new Refused(HttpResponseStatus.SERVICE_UNAVAILABLE, ResultCode.BUSY, why + "; try again later");
     }
 
-    /** It was sent, and may have taken effect. */
+    /** Returns a 504 response for a request that was submitted and may or may not have taken effect. */
     static Refused unknown(final String why) {
         return new Refused(Answer.of(
                 HttpResponseStatus.GATEWAY_TIMEOUT,

@@ -25,13 +25,13 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the headers of a request ask for, and how its line is found: in the body of {@code POST /v1} or {@code POST /v1/COMMAND}, or in the address of
- * {@code GET /v1/QUERY}.
+ * The parsed method, URL and headers of an API request. The request's fields are in the body of {@code POST /v1} or
+ * {@code POST /v1/COMMAND}, or in the query string of {@code GET /v1/QUERY}.
  *
- * @param name       behind {@code /v1/}; empty if the body names the command.
- * @param parameters of a GET.
- * @param key        its Idempotency-Key; empty: none.
- * @param route      if the request is for the cluster; else null.
+ * @param name the path after {@code /v1/}; empty if the body names the command.
+ * @param parameters the query parameters.
+ * @param key the Idempotency-Key; empty if there is none.
+ * @param route the route below {@code /v1/cluster/}, or null for other requests.
  */
 record RequestHead(
         HttpMethod method,
@@ -72,7 +72,8 @@ record RequestHead(
         }
         final String name = path.substring(ROOT.length()).replace("/", "");
         final RequestHead head = new RequestHead(request.method(), name, parameters, keyOf(request.headers()), null);
-        // Other names need the schema, which is not loaded on the listener's thread.
+        // The method of other paths is checked later, because that needs the schema, which is not loaded on the
+        // listener's thread.
         if (name.isEmpty()) {
             head.requireMethod(COMMAND_METHODS, USAGE);
         } else if (head.isForEvents() || head.isForDescription()) {
@@ -97,7 +98,7 @@ record RequestHead(
         return route == null ? !isForDescription() : route.needsLeader();
     }
 
-    /** A parameter that the route requires. */
+    /** Returns a required non-negative integer parameter. */
     long number(final String parameter) {
         final List<String> values = parameters.getOrDefault(parameter, List.of());
         if (values.size() != 1 || !values.getFirst().matches("\\d{1,18}")) {
@@ -106,7 +107,7 @@ record RequestHead(
         return Long.parseLong(values.getFirst());
     }
 
-    /** A parameter that may be left out. */
+    /** Returns an optional integer parameter, which must be in the given range. */
     long number(final String parameter, final long minimum, final long maximum, final long otherwise) {
         if (!parameters.containsKey(parameter)) {
             return otherwise;
@@ -152,7 +153,7 @@ record RequestHead(
         }
     }
 
-    /** A list is given by repeating its name, or with commas. */
+    /** Adds a query parameter to the JSON request. A list is given by repeating the parameter, or with commas. */
     private static void put(final ObjectNode json, final String field, final List<String> values) {
         if (json.get(field) instanceof ArrayNode list) {
             values.stream()
@@ -179,7 +180,10 @@ record RequestHead(
                 .with("allow", right.stream().map(HttpMethod::name).collect(Collectors.joining(", ")));
     }
 
-    /** Any other type is read as JSON: curl calls all that it sends a form. */
+    /**
+     * Refuses compressed and multipart bodies. Any other content type is read as JSON, because curl labels its data as
+     * a form by default.
+     */
     private static void requirePlainBody(final HttpHeaders headers) {
         if (!headers.get(HttpHeaderNames.CONTENT_ENCODING, "identity").equalsIgnoreCase("identity")) {
             throw Refused.malformed(
@@ -194,7 +198,10 @@ record RequestHead(
         }
     }
 
-    /** An empty key is a variable that was not set: its sender would count on what it does not get. */
+    /**
+     * Returns the Idempotency-Key, or an empty string if there is none. An empty header is refused: it probably comes
+     * from an unset variable, and the client would wrongly rely on safe retries.
+     */
     private static String keyOf(final HttpHeaders headers) {
         final List<String> keys = headers.getAll("idempotency-key");
         if (keys.isEmpty()) {

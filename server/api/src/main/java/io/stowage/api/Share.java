@@ -1,8 +1,10 @@
 package io.stowage.api;
 
-/** The requests of one role that are under way, and the bytes that wait in memory for them. Any thread. */
+/** Limits one role's concurrent requests and the bytes buffered for them. Thread-safe. */
 final class Share {
-    /** So much a request always gets, so that a status is told while long listings wait for their readers. */
+    /**
+     * Every request may buffer this much, so that a status query succeeds while long listings wait for slow readers.
+     */
     private static final int SMALL_BYTES = 16 << 10;
 
     private final HttpsLimits limits;
@@ -15,7 +17,7 @@ final class Share {
         this.maxRequests = maxRequests;
     }
 
-    /** A place for one more request. */
+    /** Acquires a permit for one request, or throws {@link Refused} if the limit is reached. */
     synchronized Place enter() {
         if (requests == maxRequests) {
             throw Refused.busy(requests + " requests of this role are in progress, which is the limit");
@@ -24,11 +26,14 @@ final class Share {
         return new Place();
     }
 
-    /** What one request holds. */
+    /** One request's slot in the quota, and its buffered bytes. */
     final class Place {
         private long held;
 
-        /** Holds so many bytes from now on, if they fit beside those of the others. */
+        /**
+         * Sets this request's buffered bytes, or throws {@link Refused} if they do not fit beside those of other
+         * requests.
+         */
         void hold(final long wanted) {
             synchronized (Share.this) {
                 if (wanted > SMALL_BYTES && bytes > held && bytes - held + wanted > limits.bufferedBytes()) {
@@ -38,7 +43,10 @@ final class Share {
             }
         }
 
-        /** For the answer to a command, which has taken effect. */
+        /**
+         * Sets this request's buffered bytes regardless of the limit, as for the response to a command that has already
+         * taken effect.
+         */
         void holdAnyway(final long wanted) {
             synchronized (Share.this) {
                 bytes += wanted - held;
@@ -46,7 +54,7 @@ final class Share {
             }
         }
 
-        /** Once. */
+        /** Releases the permit and its bytes. Call exactly once. */
         void leave() {
             synchronized (Share.this) {
                 holdAnyway(0);

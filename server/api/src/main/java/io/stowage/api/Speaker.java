@@ -5,12 +5,15 @@ import io.stowage.codecs.wire.Templates;
 import io.stowage.scenario.RequestLine;
 
 /**
- * Whose session carries a request. All operators share one, and so do all service managers.
+ * Identifies the pooled session that carries a request. All operators share one, as do all service managers.
  *
- * @param sender id of the extent manager or chunk; 0 for the others.
+ * @param sender the ID of the extent manager or chunk; 0 for other roles.
  */
 record Speaker(Role role, int sender) {
-    /** An extent manager's session needs an id, and its queries name none. They leave no trace of this one. */
+    /**
+     * The placeholder ID for an extent manager's queries, which specify none although the session needs one. It never
+     * enters the engine's state.
+     */
     private static final int ANY_EXTENT_MANAGER = Integer.MAX_VALUE;
 
     static Speaker of(final Role role, final RequestLine line) {

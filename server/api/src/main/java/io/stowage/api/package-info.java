@@ -1,9 +1,10 @@
 /**
- * The JSON API on the TLS listener. A request has the form of a scenario line.
+ * The JSON API on the TLS listener. A request has the format of a scenario line.
  *
- * <p>On the door's thread, {@code HttpsConnection} reads a request, and {@code Credentials} and {@code Share} let it in. On a thread of its own,
- * {@code HttpsRequests} answers it: from {@code FirstAnswers} if it is a repeat, else through a {@code Conversation} in one of the {@code KeptSessions}.
- * {@code EventFeed} answers long polls, and {@code OpenApi} describes it all. {@link io.stowage.api.HttpsDoor} is what a host is given.
+ * <p>On the listener's thread, {@code HttpsConnection} reads a request, and {@code Credentials} and {@code Share} admit
+ * it. On a worker thread, {@code HttpsRequests} answers it: from the {@code FirstAnswers} if it is a retry, and
+ * otherwise through a {@code Conversation} on a session from the {@code KeptSessions}. {@code EventFeed} serves long
+ * polls, and {@code OpenApi} describes the API. {@link io.stowage.api.HttpsDoor} is the entry point for the server.
  */
 @NullMarked
 package io.stowage.api;

@@ -3,9 +3,12 @@ package io.stowage.console;
 import io.stowage.common.text.Json;
 import io.stowage.server.http.Answer;
 
-/** Every answer of the console is made here, so that none lacks its policy. */
+/** Creates all HTTP responses of the console, so that each has the security headers. */
 final class Answers {
-    /** Nothing from another origin, no script or style within a page, no frame around it, and no HTML made of text but by lit-html. */
+    /**
+     * The Content-Security-Policy. It forbids cross-origin resources, inline scripts and styles, framing, and creating
+     * HTML from strings except through lit-html.
+     */
     private static final String POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src data:; connect-src 'self'; "
                     + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types lit-html";

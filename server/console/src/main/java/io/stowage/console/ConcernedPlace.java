@@ -16,16 +16,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Whom a finding concerns, as people think of it: a rack or a node, where that is all of its chunks.
+ * A component that a health finding affects. Chunks are summarised as their node or rack if all of its chunks are
+ * affected.
  *
- * @param link   opens it on the page; empty: the map does not have it.
- * @param detail what is wrong there; may be empty.
+ * @param link the URL fragment that opens the component on the map; empty if it is not on the map.
+ * @param detail the problem with the component; may be empty.
  */
 public record ConcernedPlace(String name, String link, String detail) {
     private static final String CHUNK = "chunk";
     private static final String NODE = "node";
 
-    /** Others than chunks come first: there are few, and they are mostly the cause. */
+    /**
+     * Lists the affected components. Those that are not chunks come first, because they are few and usually the cause.
+     */
     static List<ConcernedPlace> of(final List<Concern> concerns, final Fleet fleet) {
         final Map<Integer, Integer> hitOnNode = new HashMap<>();
         ids(concerns, CHUNK).forEach(chunk -> hitOnNode.merge(fleet.nodeOf(chunk), 1, Integer::sum));

@@ -8,15 +8,11 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The console's paths. None of them changes anything. */
+/** Defines the web console's HTTP routes, all of which are read-only. */
 public final class Console {
     private Console() {}
 
-    /**
-     * An admin port with the console of a host.
-     *
-     * @param admin null: there is none.
-     */
+    /** Returns the admin listener's settings with the console's routes added, or null if {@code admin} is null. */
     public static @Nullable AdminSettings on(final @Nullable AdminSettings admin, final HostContext<?> host) {
         return admin == null ? null : admin.withPages(view -> routes(view, host, admin.version()));
     }

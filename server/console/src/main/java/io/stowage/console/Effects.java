@@ -2,7 +2,10 @@ package io.stowage.console;
 
 import io.stowage.server.health.HealthCode;
 
-/** What a finding means for data and requests. Most codes say that in their meaning; those here only define themselves there. */
+/**
+ * Describes the impact of a health finding on data and requests. Most codes use their own description; those listed
+ * here have one that does not mention the impact.
+ */
 final class Effects {
     private Effects() {}
 

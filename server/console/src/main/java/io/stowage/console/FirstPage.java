@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The HTML that a browser gets first: the whole verdict, which needs no script. {@code verdict.js} shows the same, and keeps it up to date. */
+/**
+ * Renders the console's initial HTML page, which shows the full health summary without JavaScript. {@code verdict.js}
+ * renders the same content and keeps it up to date.
+ */
 final class FirstPage {
     private FirstPage() {}
 
@@ -77,7 +80,7 @@ final class FirstPage {
         return all.stream().map(html).collect(Collectors.joining());
     }
 
-    /** Only for what stands between tags: no name gets into an attribute. */
+    /** Escapes text for HTML element content. The result is not safe inside an attribute. */
     private static String text(final String words) {
         return Printable.of(words).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** All nodes and chunks for the map, as rows without the names of their fields: ten thousand are sent every few seconds. {@code fleet.js} reads them. */
+/**
+ * Serialises all nodes and chunks for the console's map, which {@code fleet.js} draws. Rows are arrays without field
+ * names, because ten thousand may be sent every few seconds.
+ */
 final class FleetJson {
     private FleetJson() {}
 

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Who of a member's cluster runs, asked as {@code health} does. That takes a media driver, and seconds where one is silent, so it is done seldom. */
+/**
+ * Determines which members of this cluster are running, as {@code stowage health} does. The result is cached, because
+ * the check needs a media driver and takes seconds if a member is unresponsive.
+ */
 final class Members {
     private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -27,12 +30,12 @@ final class Members {
         this.self = self;
     }
 
-    /** As in {@code member 1}. */
+    /** Returns this member's display name, such as {@code member 1}. */
     String name() {
         return "member " + self.memberId();
     }
 
-    /** While there is a leader. */
+    /** Returns each member's response, cached for ten seconds. Used while the cluster has a leader. */
     List<MemberAnswer> answers() {
         if (answers == null || isDue()) {
             withoutLeader = null;

@@ -3,13 +3,13 @@ package io.stowage.console;
 import io.stowage.server.http.Answer;
 
 /**
- * One look at the cluster, ready to be sent.
+ * The console's prebuilt responses for one observation of the cluster.
  *
- * @param html   the first page, with the verdict.
- * @param json   all that the page shows.
- * @param health as {@code health --json} prints it.
- * @param status as {@code status --json} prints it.
- * @param readNs when the state was read, by {@link System#nanoTime}.
- * @param costNs how long it took to read it, and to make these.
+ * @param html the initial page, with the health summary.
+ * @param json all data that the page shows.
+ * @param health the output of {@code health --json}.
+ * @param status the output of {@code status --json}.
+ * @param readNs the {@link System#nanoTime} at which the state was read.
+ * @param costNs the time taken to read the state and build the responses.
  */
 record Overview(Answer html, Answer json, Answer health, Answer status, long readNs, long costNs) {}

@@ -8,12 +8,15 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the last overview, so that many open pages cost no more than one. Who finds it too old waits for the next; the others get the last meanwhile. */
+/**
+ * Caches the latest overview, so that many open pages cost no more than one. The request that finds it expired waits
+ * for a refresh; other requests get the stale one meanwhile.
+ */
 final class Overviews {
     private static final long LEAST_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long MOST_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** An overview is kept for so much longer than it took. */
+    /** An overview is cached for this many times as long as it took to build, within the minimum and maximum above. */
     private static final int REST = 10;
 
     private final Supplier<Overview> survey;

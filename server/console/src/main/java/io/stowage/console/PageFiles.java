@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
-/** The scripts and the style: a fixed list, each read from the class path when it is first asked for. Belongs to the thread of the port. */
+/**
+ * Serves the console's fixed list of scripts and styles, each loaded from the class path on first use. Confined to the
+ * admin listener's thread.
+ */
 final class PageFiles {
     private static final String LIBRARY = "lit-html.js";
 
@@ -44,7 +47,7 @@ final class PageFiles {
                         text(name.equals(LIBRARY) ? library() : name)));
     }
 
-    /** A WebJar has its version in its paths. */
+    /** Returns the resource path of lit-html, which includes the WebJar's version. */
     private static String library() {
         final Properties jar = new Properties();
         try {

@@ -16,9 +16,15 @@ import io.stowage.server.http.Request;
 import io.stowage.server.http.Route;
 import org.jspecify.annotations.Nullable;
 
-/** What takes seconds and an engine of its own: a what-if, the search for refusals, and the reasons of one. All share one path, and so one thread. */
+/**
+ * Serves the console's expensive queries, which take seconds and need their own engine: what-if plans, the search for
+ * refusals, and the explanation of a refusal. They share one route, and therefore one thread.
+ */
 final class Questions {
-    /** A browser lets another origin send it only where the server has agreed, and this one never does. */
+    /**
+     * A required custom header that prevents cross-site requests: browsers send it from another origin only with CORS
+     * approval, which this server never gives.
+     */
     private static final String HEADER = "x-stowage-console";
 
     private static final int MAX_WORDS_LENGTH = 200;
@@ -83,7 +89,10 @@ final class Questions {
         return refusals.json();
     }
 
-    /** Only of what the last search found: so no caller chooses how much of the journal is applied. */
+    /**
+     * Explains a refusal. Only positions from the last search are accepted, so that a client cannot choose how much of
+     * the journal is replayed.
+     */
     private Object explain(final String position) {
         final Object explained =
                 refusals == null || !position.matches("\\d{1,18}") ? null : refusals.explain(Long.parseLong(position));

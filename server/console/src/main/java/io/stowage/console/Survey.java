@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at the cluster through its host, and makes an overview of that. Belongs to one thread at a time. */
+/** Reads the cluster's state from the local server and builds an {@link Overview}. Not thread-safe. */
 final class Survey implements Supplier<Overview> {
     private final HostView view;
     private final String version;
@@ -40,8 +40,8 @@ final class Survey implements Supplier<Overview> {
 
     @Override
     public Overview get() {
-        // The state of a member without a leader may be any age. A server that stands alone has a finding for what it
-        // waits for.
+        // A member without a leader may have arbitrarily stale state, so it is not shown. A standalone server reports
+        // what it waits for as a finding.
         final List<MemberAnswer> answers =
                 members == null || !view.obstacle().isEmpty() ? List.of() : members.answers();
         final String obstacle = view.obstacle();

@@ -18,29 +18,30 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A diagnosis as the page shows it. It judges nothing: it heads the findings, and takes their words apart.
+ * A health diagnosis prepared for display. It evaluates nothing itself: it adds a headline to the findings and splits
+ * their text into parts.
  *
  * @param tone {@code ok}, {@code planned}, {@code warn} or {@code error}.
  * @param lead the sentence under the title.
  */
 public record Verdict(String tone, String title, String lead, List<Item> items) {
-    /** What an operator has begun, and what goes on by itself. */
+    /** The findings for work that an operator started and that needs no further action. */
     private static final Set<HealthCode> PLANNED =
             EnumSet.of(HealthCode.CHUNK_REMOVING, HealthCode.MAINTENANCE, HealthCode.NODE_MAINTENANCE);
 
     private static final String PLANNED_TONE = "planned";
 
-    /** Nothing that a shell would read otherwise. */
+    /** Matches a quoted stowage command that contains no shell metacharacters. */
     private static final String COMMAND = "'(stowage [\\w .:%=/,-]+)'";
 
     private static final int MAX_PLACES = 6;
 
     /**
-     * A finding, with those that it causes.
+     * A finding and its consequences.
      *
-     * @param places whom it concerns: the first few.
-     * @param more   how many places are left out.
-     * @param chunks ids of all chunks that it concerns, and of those on its nodes.
+     * @param places the first few affected components.
+     * @param more the number of affected components that are omitted.
+     * @param chunks the IDs of all affected chunks, including those on affected nodes.
      */
     public record Item(
             HealthCode code,
@@ -57,7 +58,7 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
     /** A finding that the item causes. */
     public record Consequence(HealthCode code, String reason) {}
 
-    /** A piece of a hint: words, or a command to copy. */
+    /** A part of a hint: plain text, or a command that the user can copy. */
     public record Part(String text, boolean isCommand) {}
 
     static Verdict of(final Diagnosis diagnosis, final Fleet fleet) {
@@ -112,7 +113,10 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
                         .toList());
     }
 
-    /** A name may look like a command, as that of a pool in {@code pool 'stowage em remove 1' needs}: names are found first, and stay words. */
+    /**
+     * Splits a hint into text and commands. Component names are matched first and stay text, because a name may imitate
+     * a command, as in {@code pool 'stowage em remove 1' needs}.
+     */
     private static List<Part> parts(final Finding finding) {
         final String hint = finding.hint();
         final Stream<String> names = finding.concerns().stream()

@@ -1,6 +1,6 @@
 /**
- * The web console: pages on a server's admin port. Begin with {@link io.stowage.console.Console}. The browser's part is in
- * the resources of this package; there begin with {@code main.js}.
+ * The web console, served by a server's admin listener. Start with {@link io.stowage.console.Console}. The browser code
+ * is in this package's resources, starting with {@code main.js}.
  */
 @NullMarked
 package io.stowage.console;

@@ -19,12 +19,13 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * What an agent must find again after a restart: under which address its node is known, and which chunks it has. Immutable.
+ * The agent's persistent state: its node's address and its chunks. Immutable.
  *
- * @param dataIp of the node; empty: none yet.
- * @param sites  chunks, in the order of their ports.
- * @param incarnation of the agent that wrote this; 0: none yet.
- * @param formerPorts of chunks whose disks are gone: no other chunk may ever be taken for them.
+ * @param dataIp the node's data IP; empty if none is chosen yet.
+ * @param sites the node's chunks.
+ * @param incarnation the incarnation of the agent that saved the state; 0 if none has.
+ * @param formerPorts the ports of former chunks. They are never reused, so that no new chunk is mistaken for an old
+ *     one.
  */
 record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<Integer> formerPorts) {
     private static final String FILE = "agent.json";
@@ -33,7 +34,7 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
         this(dataIp, sites, incarnation, List.of());
     }
 
-    /** The same node with these chunks; it remembers the ports of those that it had. */
+    /** Returns a copy with the given chunks. The ports of dropped chunks are added to {@code formerPorts}. */
     AgentState with(final List<ChunkSite> now) {
         final List<Integer> ports = now.stream().map(ChunkSite::port).toList();
         return new AgentState(
@@ -46,14 +47,14 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
                         .toList());
     }
 
-    /** Ports that no new chunk may have. */
+    /** Returns a new set of the current and former chunk ports, which a new chunk must not use. */
     Set<Integer> takenPorts() {
         final Set<Integer> taken = new HashSet<>(formerPorts);
         sites.forEach(site -> taken.add(site.port()));
         return taken;
     }
 
-    /** Reads the state of a data directory; empty where there is none. */
+    /** Loads the state from a data directory, or returns an empty state if none was saved. */
     static AgentState load(final Path directory) {
         final Path file = directory.resolve(FILE);
         if (!Files.exists(file)) {
@@ -85,7 +86,7 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
         }
     }
 
-    /** Writes it whole or not at all. */
+    /** Saves the state atomically. */
     void save(final Path directory) {
         final Path file = directory.resolve(FILE);
         try {

@@ -27,33 +27,39 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One chunk of this node: keeps its session, and measures its directory before each keepalive. Belongs to the agent's thread. */
+/**
+ * Manages one chunk of this node: maintains its session, and measures its directory before each keepalive. Confined to
+ * the agent's thread.
+ */
 public final class ChunkAgent implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ChunkAgent.class);
 
-    /** Time that a way to the server gets to be answered, before another one is tried. */
+    /** How long to wait for a response on one channel before trying the next. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** After a refusal that somebody has to put right. */
+    /** The delay before reconnecting after a refusal that an operator must fix. */
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Between looks at a place whose disk is not there. */
+    /** The interval between checks of a directory whose disk is absent. */
     private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** A disk that has not answered for so long is taken for gone: its data is of no use to anybody. */
+    /** A disk that is unresponsive for this long is treated as gone, because its data is unusable. */
     private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(30);
 
-    /** After an identity could not be written. */
+    /** The delay before retrying a failed write of the identity file. */
     private static final long MARK_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final NodePlan plan;
     private final List<Supplier<SessionContext>> ways;
     private final ChunkDisks disks;
     private final DiskMeters diskMeters;
-    /** None while the disk is not there. */
+    /** The chunk's client; null while its disk is absent. */
     private @Nullable ChunkClient client;
 
-    /** Tells the server that the disk is gone, in a session that speaks for no chunk: the disk may be alive in another node. */
+    /**
+     * Reports to the server that the disk is gone. Its session is not bound to the chunk, because the disk may be in
+     * use in another node.
+     */
     private @Nullable ChunkClient messenger;
 
     private String goneText = "";
@@ -134,7 +140,7 @@ public final class ChunkAgent implements AutoCloseable {
             return 1;
         }
         if (isRemoved && System.nanoTime() - lookNs >= 0) {
-            // No keepalive looks any more, and a new disk may take this one's place.
+            // A removed chunk sends no keepalives, so check here whether a new disk has replaced it.
             look();
         }
         if (isStopped() && mayPass && System.nanoTime() - retryNs > 0) {
@@ -157,7 +163,10 @@ public final class ChunkAgent implements AutoCloseable {
         return 1;
     }
 
-    /** A disk that merely does not answer may be slow: its chunk falls silent, and gets the usual time. */
+    /**
+     * Reports a missing or replaced disk to the server. An unresponsive disk is not reported, because it may only be
+     * slow; its keepalives stop, and the normal timeout applies.
+     */
     private int tellGone() {
         if (place != ChunkDisks.Place.MISSING && place != ChunkDisks.Place.EMPTY) {
             CloseHelper.close(messenger);
@@ -175,7 +184,7 @@ public final class ChunkAgent implements AutoCloseable {
         return open.poll();
     }
 
-    /** Connects once the disk is there. */
+    /** Periodically checks for the chunk's disk, and connects once it is present. */
     private int seek() {
         if (System.nanoTime() - lookNs < 0) {
             return 0;
@@ -192,7 +201,7 @@ public final class ChunkAgent implements AutoCloseable {
         return 1;
     }
 
-    /** Looks which disk is there, and says so if it is not this chunk's. */
+    /** Checks which disk is at the chunk's directory, and logs a problem if it is not the chunk's own. */
     private void look() {
         final long nowNs = System.nanoTime();
         lookNs = nowNs + LOOK_NS;
@@ -217,7 +226,9 @@ public final class ChunkAgent implements AutoCloseable {
         }
     }
 
-    /** Whether its disk is not there: it sends no keepalives. */
+    /**
+     * Returns whether the chunk's disk is absent or has been unresponsive for too long, so that no keepalives are sent.
+     */
     boolean isGone() {
         return switch (place) {
             case ITS_OWN -> false;
@@ -226,12 +237,17 @@ public final class ChunkAgent implements AutoCloseable {
         };
     }
 
-    /** Whether an empty disk stays in place of this chunk's, and the server was told: time for a new chunk. */
+    /**
+     * Returns whether a new chunk should be created: repeated checks found an empty disk in place of this chunk's, and
+     * the server has been notified.
+     */
     boolean isReplaced() {
         return messenger != null && messenger.isDiskGoneTold() && emptyLooks > 1;
     }
 
-    /** Speaks for the node's network too; null: another chunk does. */
+    /**
+     * Makes this chunk's keepalives carry the node's network measurements, or stops that if {@code network} is null.
+     */
     void speakFor(final @Nullable PathWatch network) {
         paths = network;
     }
@@ -240,7 +256,7 @@ public final class ChunkAgent implements AutoCloseable {
         return site;
     }
 
-    /** 0 before it is registered. */
+    /** Returns the chunk's ID, or 0 before it is registered. */
     public int chunk() {
         final int registered = client == null ? 0 : client.chunk();
         return registered == 0 ? site.chunk() : registered;
@@ -254,22 +270,22 @@ public final class ChunkAgent implements AutoCloseable {
         return client != null && client.state() == ChunkState.STOPPED;
     }
 
-    /** Whether the server knows what this chunk measured. */
+    /** Returns whether the server has acknowledged a keepalive from this chunk. */
     boolean isKnown() {
         return ackCount > 0;
     }
 
-    /** Whether it was served, and has no session now. */
+    /** Returns whether the chunk was connected and has lost its session. */
     boolean isCutOff() {
         return isKnown() && client != null && client.state() == ChunkState.DISCONNECTED;
     }
 
-    /** One line on what is wrong; empty where nothing is. */
+    /** Returns a one-line description of the current problem, or an empty string if there is none. */
     public String trouble() {
         return trouble;
     }
 
-    /** As in {@code ext4 on /dev/vda}. */
+    /** Describes the chunk's file system, as in {@code ext4 on /dev/vda}; a dash if it is not known yet. */
     public String fileSystemName() {
         final FileSystemReport found = fileSystem;
         return found == null ? "-" : found.type() + " on " + found.device();
@@ -315,14 +331,16 @@ public final class ChunkAgent implements AutoCloseable {
         }
     }
 
-    /** Nothing new comes here, and what is here counts on. */
+    /**
+     * Reports the whole capacity as failed, so that the chunk gets no new segments while its existing ones still count.
+     */
     private void allFailed(final ChunkMeasurement measurement) {
         measurement
                 .tier(site.tier(), site.capacityBytes(), site.capacityBytes(), 0, 0)
                 .warning(true);
     }
 
-    /** Writes on the disk whose it is, once that is known. */
+    /** Writes the chunk's identity file to its disk once the chunk has an ID, unless the file is up to date. */
     private void mark() {
         final ChunkClient open = client;
         if (open == null || open.chunk() == 0 || System.nanoTime() - markNs < 0) {
@@ -383,7 +401,7 @@ public final class ChunkAgent implements AutoCloseable {
         @Override
         public void onTopology(final long topologyVersion, final long nodeMapVersion) {
             if (paths != null) {
-                // A peer may have another address: at its old one it would seem out of reach.
+                // A peer's address may have changed, and the peer would appear unreachable at the old one.
                 paths.findNow();
             }
         }
@@ -399,7 +417,7 @@ public final class ChunkAgent implements AutoCloseable {
         public void onRefused(final ResultCode result, final Reason reason, final long expected, final long found) {
             final String text = ResultText.of(result, reason, expected, found);
             if (reason == Reason.NODE_DIFFERS) {
-                // No trouble: the chunk registers all the same.
+                // Not a problem: the chunk is registered anyway.
                 LOGGER.info("port {}: {}", site.port(), text);
             } else {
                 trouble(result + ": " + text);
@@ -415,14 +433,14 @@ public final class ChunkAgent implements AutoCloseable {
                         + " becomes a new chunk");
                 return;
             }
-            // Whoever is refused by a wrong secret or another cluster's server is taken once that was put right there.
+            // A wrong secret or a wrong cluster can be fixed on the server, so keep retrying.
             mayPass = result == ResultCode.NOT_AUTHORISED || result == ResultCode.WRONG_CLUSTER;
             retryNs = System.nanoTime() + RETRY_NS;
             final ChunkIdentity written = identity;
             String cause = ResultText.of(result, reason, expected, found);
             if (result == ResultCode.WRONG_CLUSTER && written != null) {
                 if (disks.isWithoutData(site)) {
-                    // Nothing can be lost: the server may be a new one.
+                    // The disk has no data to lose, so it may join the server's cluster, which may be newly created.
                     mayChangeCluster = true;
                     retryNs = System.nanoTime();
                     return;

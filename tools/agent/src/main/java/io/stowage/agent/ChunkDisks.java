@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks which disk is at the place of a chunk: a disk is known by what is written on it, not by where it is mounted. Disks that do not answer keep
- * nobody waiting for long.
+ * Determines which disk is at a chunk's directory. A disk is recognised by its identity file, not by its mount point.
+ * Checks have a timeout, so an unresponsive disk does not block the agent for long.
  */
 final class ChunkDisks {
-    /** Every new ext file system has it. */
+    /** A directory that every new ext file system has, and that does not count as data. */
     private static final String LOST_AND_FOUND = "lost+found";
 
     private final FileSystemProbe probe;
@@ -30,24 +30,23 @@ final class ChunkDisks {
         this.dataIp = dataIp;
     }
 
-    /** What is at the place of a chunk. */
+    /** The possible results of checking a chunk's directory for its disk. */
     enum Place {
-        /** The chunk's disk. */
+        /** The chunk's own disk is there. */
         ITS_OWN,
-        /** An empty disk in place of the chunk's. */
+        /** An empty disk has replaced the chunk's. */
         EMPTY,
-        /** Nothing, or another chunk's disk. */
+        /** There is no disk, or a different one that is not empty. */
         MISSING,
-        /** Nobody knows: the disk does not answer, or cannot be read. */
+        /** The disk is unresponsive or unreadable. */
         UNKNOWN
     }
 
     /**
-     * What was found.
+     * The result of checking a chunk's directory.
      *
-     * @param place    of the chunk.
-     * @param identity that is written there; null: none.
-     * @param text     what is wrong; empty: nothing.
+     * @param identity the contents of the identity file; null if there is none.
+     * @param text a description of the problem; empty if there is none.
      */
     record Look(Place place, @Nullable ChunkIdentity identity, String text) {}
 
@@ -65,7 +64,7 @@ final class ChunkDisks {
         });
     }
 
-    /** The identity written in a directory that may be new; null where none can be read. */
+    /** Reads the identity file in a directory. Returns null if it is absent or unreadable. */
     @Nullable
     ChunkIdentity identity(final Path directory) {
         return ask("identity at " + directory, () -> {
@@ -78,7 +77,7 @@ final class ChunkDisks {
                 .identity();
     }
 
-    /** Whether nothing but its identity is known to be on a chunk's disk. */
+    /** Returns whether the chunk's directory is empty apart from its identity file; false if it cannot be read. */
     boolean isWithoutData(final ChunkSite site) {
         return probe.ask("data of " + site.directory(), () -> {
                     try {
@@ -90,7 +89,7 @@ final class ChunkDisks {
                 .orElse(false);
     }
 
-    /** Writes on a chunk's disk whose it is; returns the chunk with what is to be remembered of that. */
+    /** Writes the identity file, and returns the site updated with the chunk ID and the current mount point. */
     ChunkSite mark(final ChunkSite site, final ChunkIdentity identity) throws IOException {
         identity.write(site.directory());
         return site.marked(
@@ -108,7 +107,7 @@ final class ChunkDisks {
     }
 
     private Look marked(final ChunkSite site, final ChunkIdentity found) {
-        // The address on a disk is where it was last; it counts only until the site has its id.
+        // The identity file has the disk's last address, which identifies it while the site has no chunk ID yet.
         return found.chunk() == site.chunk()
                         || (found.port() == site.port() && found.ip().equals(dataIp))
                 ? new Look(Place.ITS_OWN, found, "")
@@ -119,7 +118,10 @@ final class ChunkDisks {
                                 + found.port() + ')');
     }
 
-    /** Versions before 0.3 wrote nothing on their disks: theirs is one that has the size that was promised. */
+    /**
+     * Classifies a directory without an identity file. Versions before 0.3 wrote none, so a site without a chunk ID
+     * accepts any disk that is large enough for its reported capacity.
+     */
     private Look unmarked(final ChunkSite site) throws IOException {
         final Path directory = site.directory();
         if (!(probe.of(directory) instanceof Reading.Measured<FileSystemReport>(FileSystemReport report))) {
@@ -145,7 +147,7 @@ final class ChunkDisks {
                         directory + " has files, but no chunk identity file (" + ChunkIdentity.FILE + ')');
     }
 
-    /** Whether there is nothing in a directory but what every disk has. */
+    /** Returns whether a directory contains nothing but lost+found and the identity file. */
     private static boolean isEmpty(final Path directory) throws IOException {
         try (Stream<Path> names = Files.list(directory)) {
             return names.map(name -> String.valueOf(name.getFileName()))

@@ -4,32 +4,31 @@ import io.stowage.codecs.Tier;
 import java.nio.file.Path;
 
 /**
- * A chunk of this node: its identity, and where its data would lie.
+ * The local configuration of one chunk of this node: its identity and its directory.
  *
- * @param port          at which it is reached.
- * @param directory     on the disk that it offers.
- * @param capacityBytes that it promised last; 0: nothing yet.
- * @param chunk         its id, once that is written on the disk; 0: it is not.
- * @param mountPoint    of the disk when that was written; empty: not known.
- * @param tier          that it offers.
+ * @param port the chunk's port.
+ * @param directory the chunk's directory on its disk.
+ * @param capacityBytes the last reported capacity; 0 if there is none yet.
+ * @param chunk the chunk ID; 0 until the identity file is written.
+ * @param mountPoint the disk's mount point when the identity file was written; empty if unknown.
+ * @param tier the tier that the chunk offers.
  */
 public record ChunkSite(int port, Path directory, long capacityBytes, int chunk, String mountPoint, Tier tier) {
-    /** A chunk of the CAPACITY tier. */
+    /** Creates a site in the CAPACITY tier. */
     public ChunkSite(
             final int port, final Path directory, final long capacityBytes, final int chunk, final String mountPoint) {
         this(port, directory, capacityBytes, chunk, mountPoint, Tier.CAPACITY);
     }
 
     /**
-     * A chunk on whose disk nothing is written yet.
+     * Creates a site in the CAPACITY tier whose disk has no identity file yet.
      *
-     * @param capacityBytes that it promised last; 0: nothing yet.
+     * @param capacityBytes the last reported capacity; 0 if there is none yet.
      */
     public ChunkSite(final int port, final Path directory, final long capacityBytes) {
         this(port, directory, capacityBytes, 0, "");
     }
 
-    /** The same with another promise. */
     public ChunkSite withCapacity(final long bytes) {
         return new ChunkSite(port, directory, bytes, chunk, mountPoint, tier);
     }
@@ -38,7 +37,7 @@ public record ChunkSite(int port, Path directory, long capacityBytes, int chunk,
         return new ChunkSite(port, directory, capacityBytes, chunk, mountPoint, other);
     }
 
-    /** The same on a disk that carries its identity. */
+    /** Returns a copy with the chunk ID and mount point, for use once the identity file is written. */
     ChunkSite marked(final int id, final String where) {
         return new ChunkSite(port, directory, capacityBytes, id, where, tier);
     }

@@ -9,16 +9,19 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.Enumeration;
 
-/** Finds the address under which this machine is known to others. */
+/** Detects the IP address at which other machines can reach this one. */
 final class DataAddress {
     static final String LOOPBACK = "127.0.0.1";
 
-    /** An address for documentation (RFC 5737): the routing table is asked, nothing is sent. */
+    /** A documentation address (RFC 5737), used only to look up the default route. Nothing is sent to it. */
     private static final InetSocketAddress ELSEWHERE = new InetSocketAddress("192.0.2.1", 9);
 
     private DataAddress() {}
 
-    /** The address of the default route; else that of any interface that is up; else loopback. */
+    /**
+     * Returns the source address of the default route; failing that, an IPv4 address of any interface that is up;
+     * failing that, loopback.
+     */
     static String find() {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(ELSEWHERE);

@@ -5,7 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** How busy a block device is, from the kernel's counters ({@code Documentation/block/stat.rst}) between two looks. */
+/**
+ * Computes a block device's I/O rates from successive samples of the kernel's counters
+ * ({@code Documentation/block/stat.rst}).
+ */
 final class DiskActivity {
     private static final int SECTOR_BYTES = 512;
     private static final int READS = 0;
@@ -14,7 +17,10 @@ final class DiskActivity {
     private static final int WRITTEN_SECTORS = 6;
     private static final double NS_PER_SECOND = 1e9;
 
-    /** A second. Up to these a disk counts as idle: the agent's own reads, or a log, are no load. */
+    /**
+     * Rates per second up to these thresholds are reported as 0, so that the agent's own reads or a log file do not
+     * count as load.
+     */
     private static final long FEW_REQUESTS = 8;
 
     private static final long FEW_SECTORS = 512;
@@ -23,12 +29,12 @@ final class DiskActivity {
     private long lookedNs;
     private final long[] perSecond = new long[WRITTEN_SECTORS + 1];
 
-    /** Per second. */
+    /** I/O rates, per second. */
     record Load(long reads, long writes, long readBytes, long writtenBytes) {}
 
     DiskActivity() {}
 
-    /** The kernel's counters of a device. */
+    /** Returns the path of the sysfs counters for a {@code major:minor} device number. */
     static Path countersOf(final String deviceNumber) {
         return Path.of("/sys/dev/block", deviceNumber, "stat");
     }
@@ -59,7 +65,10 @@ final class DiskActivity {
                 : Optional.empty();
     }
 
-    /** The rate that was told before, while the new one is within a quarter of it: each change makes a keepalive an entry of the server's log. */
+    /**
+     * Returns the previously reported rate if the new one is within 25 % of it, and 0 for a rate up to {@code few}.
+     * Rates are kept stable because every changed keepalive is written to the server's log.
+     */
     static long steadied(final long told, final long rate, final long few) {
         if (rate <= few) {
             return 0;

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the health of the disk behind one file system, on a thread of its own: a disk that hangs holds up no keepalive. The thread ends when nobody has asked for a
- * while, as after the disk was pulled.
+ * Measures the health of the disk behind one file system. It has its own thread, so that a hung disk does not delay
+ * keepalives. The thread ends if its results are unused for two minutes, as after the disk is removed.
  */
 final class DiskMeter {
     private static final Logger LOGGER = LoggerFactory.getLogger(DiskMeter.class);
@@ -33,7 +33,10 @@ final class DiskMeter {
     private static final int KELVIN_AT_0_CELSIUS = 273;
     private static final int ALL_PERCENT = 100;
 
-    /** With the bit for degraded reliability: it is an ATA disk's verdict, which wear does not explain away. */
+    /**
+     * A flag that marks the degraded-reliability bit as an ATA disk's failed SMART status, so that it is not attributed
+     * to wear.
+     */
     private static final int ATA_VERDICT = 1 << 6;
 
     private final DiskHealthProbe probe = new DiskHealthProbe(KernelRoots.live(), SMART_LIMIT_NS);
@@ -47,7 +50,10 @@ final class DiskMeter {
     private volatile @Nullable Disk disk;
     private volatile boolean isClosed;
 
-    /** The model is a number that stands for the models of all disks behind the file system, and its type. */
+    /**
+     * The disk to report for a file system. {@code model} is a hash of the file system's type and the models of all its
+     * disks.
+     */
     record Disk(String name, int model, @Nullable Smart smart) {
         void tell(final ChunkMeasurement measurement, final long latencyMicros) {
             measurement.disk(name, model, latencyMicros);
@@ -64,7 +70,7 @@ final class DiskMeter {
         }
     }
 
-    /** Begins to measure by a file that lies there. */
+    /** Starts the measuring thread, which times reads of {@code file} on the file system. */
     DiskMeter(final FileSystemReport fileSystem, final Path file) {
         this.fileSystem = fileSystem;
         this.file = file;
@@ -72,20 +78,23 @@ final class DiskMeter {
         thread.start();
     }
 
-    /** Tells what was measured last; the file is read from now on. */
+    /** Adds the latest results to a keepalive's measurement, and uses {@code fileThere} for future reads. */
     void tell(final ChunkMeasurement measurement, final Path fileThere, final int sharers) {
         file = fileThere;
         askedNs = System.nanoTime();
         measurement.ioErrors(timer.hasIoErrors());
         final Disk known = disk;
         if (known != null) {
-            // The server compares latencies at a similar load, and chunks that share a disk report only a part of its
-            // load.
+            // Vary the model by the number of sharers: the server compares latencies at a similar load, and chunks that
+            // share a disk each report only part of its load.
             new Disk(known.name(), known.model() + sharers - 1, known.smart()).tell(measurement, timer.micros());
         }
     }
 
-    /** An ATA disk has a verdict, and no bits. */
+    /**
+     * Returns NVMe-style warning bits. An ATA disk has none, so its failed SMART status is mapped to degraded
+     * reliability.
+     */
     static int warnings(final DiskHealthReport smart) {
         final int bits = smart.criticalWarning().orElse(0);
         final boolean isUnexplained = smart.failing() && (bits & ~DiskHealthReport.TEMPERATURE) == 0;
@@ -114,7 +123,10 @@ final class DiskMeter {
         }
     }
 
-    /** Disks that cannot be found this time are no better than they were. */
+    /**
+     * Builds the disk description from new SMART readings. If no disks were found, keeps the previous one, so that a
+     * bad disk does not appear to recover.
+     */
     private Disk identify(final List<DiskHealth> behind) {
         final Disk before = disk;
         final Smart worst = history.worst(behind, System.nanoTime()).orElse(null);
@@ -134,11 +146,14 @@ final class DiskMeter {
                 : behind.size() == 1 ? behind.getFirst().device() : device.substring(device.lastIndexOf('/') + 1);
         final List<String> models =
                 behind.stream().map(each -> modelOf(each.device())).sorted().toList();
-        // Without a disk of this machine behind it, only the same source is alike.
+        // Without a local disk, only file systems with the same mount source are comparable.
         return new Disk(name, (fileSystem.type() + (models.isEmpty() ? device : models)).hashCode(), worst);
     }
 
-    /** With its size. A virtual disk has no model, and goes by its driver, as in {@code vd} or {@code loop}. */
+    /**
+     * Returns a disk's model followed by its size. For a virtual disk without a model, uses the driver's name prefix,
+     * such as {@code vd} or {@code loop}.
+     */
     private static String modelOf(final String name) {
         final Path folder = Path.of("/sys/block", name);
         final String model = text(folder.resolve("device/model"));

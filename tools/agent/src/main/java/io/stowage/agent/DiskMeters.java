@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/** One {@link DiskMeter} for each file system, however many chunks lie there. Belongs to the agent's thread. */
+/** Keeps one {@link DiskMeter} for each file system, shared by all chunks on it. Confined to the agent's thread. */
 final class DiskMeters implements AutoCloseable {
     private final Map<String, DiskMeter> meters = new HashMap<>();
 
-    /** Tells of the disk of a chunk. */
+    /** Adds the health of a chunk's disk to a keepalive's measurement, starting a meter if necessary. */
     void tell(final ChunkMeasurement measurement, final ChunkSite site, final SiteMeter.Measured measured) {
         final FileSystemReport fileSystem = measured.fileSystem();
         final Path file = site.directory().resolve(ChunkIdentity.FILE);
@@ -20,7 +20,7 @@ final class DiskMeters implements AutoCloseable {
                 .tell(measurement, file, measured.sharers());
     }
 
-    /** The disk of a chunk is gone: the next one may get its device's number. */
+    /** Discards the meter of a disk that is gone, because the next disk may reuse its device number. */
     void forget(final FileSystemReport fileSystem) {
         final DiskMeter meter = meters.remove(SitePlanner.identity(fileSystem));
         if (meter != null) {

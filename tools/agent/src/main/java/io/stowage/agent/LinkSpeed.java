@@ -1,15 +1,15 @@
 package io.stowage.agent;
 
 /**
- * Whether a node's link has fallen to less than half of the best speed that it had: as when 25 Gb/s became 1. Half is enough, so that a bond may lose one of two cards, which
- * is what it is there for.
+ * Detects when a node's link falls below half of the highest speed seen, as from 25 Gb/s to 1 Gb/s. Exactly half is
+ * tolerated, so that a bond may lose one of two cards.
  */
 final class LinkSpeed {
     private long current;
     private long fastest;
     private boolean isSlow;
 
-    /** Takes a reading in bits a second, 0 where there is none; gives whether the verdict changed. */
+    /** Records a speed in bits per second (0 if unknown), and returns whether {@link #isSlow} changed. */
     boolean read(final long speed) {
         final boolean wasSlow = isSlow;
         current = speed;

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The chunk directories that a person named, by the tier that each is to offer. */
+/** The explicitly configured chunk directories, by tier. */
 record NamedDirectories(List<Path> capacity, List<Path> performance) {
     NamedDirectories {
         capacity = normalized(capacity);
@@ -25,7 +25,10 @@ record NamedDirectories(List<Path> capacity, List<Path> performance) {
         return capacity.isEmpty() && performance.isEmpty();
     }
 
-    /** A site for each directory. A registered chunk keeps its tier: in another one its segments would not be found. */
+    /**
+     * Returns a site for each directory. Refuses to change a registered chunk's tier, because its segments would not be
+     * found in the other tier.
+     */
     List<ChunkSite> sites(final SitePlanner planner, final AgentState before, final int firstPort) {
         for (final ChunkSite site : before.sites()) {
             if (capacity.isEmpty() && site.tier() == Tier.CAPACITY && !performance.contains(site.directory())) {

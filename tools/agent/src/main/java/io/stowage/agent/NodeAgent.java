@@ -16,17 +16,26 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A storage node's agent: registers the node and its chunks, and keeps them alive with what it measures. One thread. */
+/**
+ * A storage node's agent: registers the node and its chunks, and sends keepalives with their measurements. Not
+ * thread-safe.
+ */
 public final class NodeAgent implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(NodeAgent.class);
 
-    /** A machine is busiest while it starts, and no keepalive waits yet. A disk that hangs holds up the others for so long. */
+    /**
+     * The file system timeout during startup. It is generous, because a booting machine is busy and no keepalive is due
+     * yet. A hung disk delays the others by this long.
+     */
     private static final long ANSWER_LIMIT_AT_START_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final int POLLS_PER_KEEPALIVE = 10;
     private static final long SHORTEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** A probe waits for a pause at either end, and counts as lost after a second. */
+    /**
+     * The longest idle sleep. It must be short, because the sleeps at both ends delay a network probe, which counts as
+     * lost after a second.
+     */
     private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Path dataDirectory;
@@ -57,7 +66,7 @@ public final class NodeAgent implements AutoCloseable {
         paths = PathWatch.start(state.dataIp(), state.takenPorts());
     }
 
-    /** Starts to connect; it goes on trying by itself. */
+    /** Plans the node's chunks and creates the agent. It connects, and keeps retrying, as {@link #poll} is called. */
     public static NodeAgent start(
             final AgentSettings settings, final Path dataDirectory, final AgentConnection connection) {
         final NodeProbe probe = new NodeProbe.Context().conclude();
@@ -78,7 +87,7 @@ public final class NodeAgent implements AutoCloseable {
         return new ChunkAgent(site, plan, ways, this::measure, this::onChange, disks, diskMeters, this::tellLink);
     }
 
-    /** One step: how much was done. */
+    /** Runs one iteration of the agent's loop, and returns the amount of work done; 0 if idle. */
     public int poll() {
         int work = paths == null ? 0 : paths.poll();
         chooseSpeaker();
@@ -86,7 +95,7 @@ public final class NodeAgent implements AutoCloseable {
         for (final ChunkAgent chunk : chunks) {
             work += chunk.poll();
             if (chunk.chunk() == 0 && !chunk.isStopped() && chunk.trouble().isEmpty()) {
-                // One after the other, so that the ids that they get are in the order of their ports.
+                // Register chunks one at a time, so that their IDs follow the order of their ports.
                 break;
             }
         }
@@ -94,14 +103,20 @@ public final class NodeAgent implements AutoCloseable {
         return work;
     }
 
-    /** How long to rest after a step with nothing to do. Once all chunks are served, only keepalives and probes are left, and these have time. */
+    /**
+     * Returns how long to sleep after an idle poll. It is longer once all chunks are connected, because keepalives and
+     * probes are not urgent.
+     */
     public long pauseNs() {
         return isSettled() && !isCutOff
                 ? Math.clamp(plan.keepAliveIntervalNs() / POLLS_PER_KEEPALIVE, SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS)
                 : SHORTEST_PAUSE_NS;
     }
 
-    /** Serves the directories that are named now. Chunks that stay keep their sessions, and a faulty configuration changes nothing. */
+    /**
+     * Applies the currently configured chunk directories. Unchanged chunks keep their sessions. An invalid
+     * configuration is logged and ignored.
+     */
     public void reload(final Supplier<AgentSettings> configuration) {
         final AgentSettings settings;
         final AgentState next;
@@ -147,7 +162,9 @@ public final class NodeAgent implements AutoCloseable {
                 settings.areDirectoriesExplicit() ? "; --chunk-dir overrides agent.chunk-directories" : "");
     }
 
-    /** One chunk speaks for the network of the node: the first whose disk is there. */
+    /**
+     * Chooses the chunk that reports the node's network measurements: the first that has its disk and is not stopped.
+     */
     private void chooseSpeaker() {
         final ChunkAgent first = chunks.stream()
                 .filter(chunk -> !chunk.isGone() && !chunk.isStopped())
@@ -163,7 +180,7 @@ public final class NodeAgent implements AutoCloseable {
         }
     }
 
-    /** A new chunk on the empty disk that is in place of another one's. */
+    /** Creates a new chunk, with a new port, on the empty disk that replaced another chunk's disk. */
     private ChunkAgent successor(final ChunkAgent gone) {
         final ChunkSite before = gone.site();
         final ChunkSite site = new ChunkSite(
@@ -186,7 +203,7 @@ public final class NodeAgent implements AutoCloseable {
         return chunk(site);
     }
 
-    /** One line for all chunks, when the server is lost and when it is back. */
+    /** Logs the loss and recovery of the server connection, once for all chunks. */
     private void tellWhetherServed() {
         final boolean isAnyCutOff = chunks.stream().anyMatch(ChunkAgent::isCutOff);
         if (isAnyCutOff != isCutOff) {
@@ -207,7 +224,7 @@ public final class NodeAgent implements AutoCloseable {
         return chunks;
     }
 
-    /** Whether the server knows what each chunk measured, or will never take it, or there is no disk to measure. */
+    /** Returns whether every chunk has had a keepalive acknowledged, has been stopped, or has no disk. */
     public boolean isSettled() {
         return chunks.stream().allMatch(chunk -> chunk.isKnown() || chunk.isStopped() || chunk.isGone());
     }

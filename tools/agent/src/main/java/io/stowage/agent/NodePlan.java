@@ -7,7 +7,10 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Decides as what this machine is registered: what it was before, what is told now, and what is found on it. */
+/**
+ * Determines the address and chunks with which this machine registers, from the saved state, the settings and the
+ * detected hardware.
+ */
 final class NodePlan {
     private final AgentSettings settings;
     private final AgentState state;
@@ -17,7 +20,7 @@ final class NodePlan {
         this.state = state;
     }
 
-    /** Plans and remembers the plan in the data directory. */
+    /** Creates the plan, and saves its state in the data directory. */
     static NodePlan make(
             final AgentSettings settings,
             final Path dataDirectory,
@@ -25,10 +28,10 @@ final class NodePlan {
             final boolean isServerHere) {
         final AgentState before = AgentState.load(dataDirectory);
         final String told = settings.node().dataIp();
-        // Never another address by itself: early in a boot the default route may be that of another network.
+        // Never change a saved address automatically: early during boot, the default route may lead to another network.
         final String ip = !told.isEmpty() ? told : before.dataIp().isEmpty() ? DataAddress.find() : before.dataIp();
         if (ip.equals(DataAddress.LOOPBACK) && told.isEmpty() && before.dataIp().isEmpty() && !isServerHere) {
-            // It would be kept from now on.
+            // Refuse, because the loopback address would be saved permanently.
             throw new AgentException(
                     "this machine has no externally reachable address yet; start the agent once its network is"
                             + " up, or specify the address with --data-ip");
@@ -52,7 +55,7 @@ final class NodePlan {
         if (!before.dataIp().isEmpty() && !ip.equals(before.dataIp())) {
             requireIds(sites, before.dataIp(), new ChunkDisks(probe, ip));
         }
-        // Raised at each start, also by an agent whose clock was set back since.
+        // The incarnation increases with each start, even if the clock was set back.
         final long incarnation = Math.max(before.incarnation() + 1, System.currentTimeMillis());
         final NodePlan plan =
                 new NodePlan(settings, new AgentState(ip, known.sites(), incarnation, known.formerPorts()).with(sites));
@@ -60,7 +63,10 @@ final class NodePlan {
         return plan;
     }
 
-    /** A chunk of a version before 0.3 is known by its address alone: at another one it would be a new chunk, and its data nobody's. */
+    /**
+     * Refuses an address change while a chunk has no identity file, as before version 0.3. Such a chunk is identified
+     * only by its address, so it would register as new and its data would be orphaned.
+     */
     private static void requireIds(final List<ChunkSite> sites, final String formerIp, final ChunkDisks disks) {
         for (final ChunkSite site : sites) {
             if (site.capacityBytes() > 0 && site.chunk() == 0 && disks.identity(site.directory()) == null) {

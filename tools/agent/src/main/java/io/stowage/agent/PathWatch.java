@@ -24,27 +24,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node finds out about its network: which of the other nodes that it is to probe it hardly reaches, and whether its own link is much slower than it was. Answers the
- * probes of others. Belongs to the agent's thread.
+ * Monitors a node's network: packet loss to its assigned peers, and drops in its own link speed. It also answers other
+ * nodes' probes. Confined to the agent's thread.
  */
 final class PathWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(PathWatch.class);
 
-    /** Loss from which on a path is told of; the server decides from which on it counts. */
+    /** The lowest packet loss that is reported. The server applies its own threshold. */
     private static final int TOLD_PER_MILLE = 50;
 
-    /** Fewer say little. */
+    /** The minimum number of packets for a meaningful loss figure. */
     private static final int LEAST_PACKETS = 20;
 
-    /** Packets that are looked back on, one each half second: what is told is no older than a few keepalives. */
+    /** The packets in the measurement window. At two per second, reported data is only a few keepalives old. */
     private static final int WINDOW = 40;
 
     private static final long LINK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** The topology changes, and peers come and go. */
+    /** The interval for refreshing the peer list, which changes with the topology. */
     private static final long FIND_INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
 
-    /** When a fleet starts, the others come one after the other. */
+    /** The shorter interval for the first refreshes, because peers appear gradually while a cluster starts. */
     private static final long FIRST_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
 
     private final List<EchoResponder> responders = new ArrayList<>();
@@ -65,8 +65,9 @@ final class PathWatch implements AutoCloseable {
     }
 
     /**
-     * Listens at the data IP, at the ports of all chunks that the node has and had: others go on asking at that of a disk that is gone until they look for their peers
-     * again. Null where that cannot be, and the agent does without.
+     * Starts probing, and answers probes at the data IP on the given ports. These include the ports of former chunks,
+     * which peers probe until they refresh their lists. Returns null if binding fails; the agent then runs without
+     * network probing.
      */
     static @Nullable PathWatch start(final String dataIp, final Collection<Integer> ports) {
         try {
@@ -110,12 +111,12 @@ final class PathWatch implements AutoCloseable {
         return work;
     }
 
-    /** Asks for peers at once: another chunk speaks for the node, or the topology has changed. */
+    /** Makes a refresh of the peer list due now, as after a change of the reporting chunk or the topology. */
     void findNow() {
         findAtNs = System.nanoTime();
     }
 
-    /** Whether it is time to ask for peers. */
+    /** Returns whether the peer list should be requested now, and if so schedules the next refresh. */
     boolean isToFind() {
         final long nowNs = System.nanoTime();
         if (nowNs - findAtNs < 0) {
@@ -138,7 +139,10 @@ final class PathWatch implements AutoCloseable {
         probe.peers(addresses);
     }
 
-    /** Tells which peers are hardly reached, and of the own link by the own chunk. */
+    /**
+     * Adds the peers with significant packet loss to a keepalive's measurement. A slow local link is reported as total
+     * loss to {@code ownChunk}.
+     */
     void tell(final ChunkMeasurement measurement, final int ownChunk) {
         for (final PathReport report : probe.reports()) {
             final Integer chunk = chunks.get(report.peer());
@@ -155,12 +159,12 @@ final class PathWatch implements AutoCloseable {
         }
     }
 
-    /** Tells the speed of the link, which the chunk that speaks for the node has measured. */
+    /** Adds the last measured and the highest link speed, in Mb/s, to a keepalive's measurement. */
     void tellLink(final ChunkMeasurement measurement) {
         measurement.link(link.current() / 1_000_000, link.fastest() / 1_000_000);
     }
 
-    /** Whether the card with the data IP, or one below it, has become too slow. */
+    /** Returns whether the link that carries the data IP has become slow. It is measured at most every ten seconds. */
     private boolean isLinkSlow() {
         final long nowNs = System.nanoTime();
         if (nowNs - linkAtNs >= 0) {
@@ -174,7 +178,7 @@ final class PathWatch implements AutoCloseable {
         return link.isSlow();
     }
 
-    /** Bits a second of all links together; 0: not known. */
+    /** Returns the total speed, in bits per second, of the physical links beneath the data IP; 0 if unknown. */
     private long linkSpeed() {
         return cards.cards() instanceof Reading.Measured<NetworkCards>(NetworkCards all)
                         && all.carrying(dataAddress)

@@ -7,16 +7,19 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a disk takes for a small read, and whether reads fail: a few reads of a file that is there anyway, past the page cache. It writes nothing, and leaves
- * nothing open that would keep the disk from being unmounted. One thread measures, another may ask.
+ * Measures a disk's read latency and detects I/O errors, with a few direct reads of an existing file. It writes
+ * nothing, and keeps no file open that would prevent unmounting. One thread measures; another may read the results.
  */
 final class ReadTimer {
-    /** An I/O error is reported until so many measurements have succeeded: ten minutes. So a disk that fails now and then stays failing. */
+    /**
+     * An I/O error is reported until this many measurements have succeeded (ten minutes), so that a disk with
+     * intermittent errors stays failing.
+     */
     static final int CLEAN_MEASUREMENTS = 120;
 
     private static final int READS = 5;
 
-    /** A read that is under way for so long counts before it ends. */
+    /** A read that has been in progress for this long is reported as the latency before it completes. */
     private static final long HANGS_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final long[] timesNs = new long[READS];
@@ -28,7 +31,7 @@ final class ReadTimer {
     private volatile long startedNs;
     private volatile boolean isReading;
 
-    /** As {@link TimedRead#nanosOf}. */
+    /** Times one read, like {@link TimedRead#nanosOf}. Tests replace it. */
     @FunctionalInterface
     interface Reader {
         long nanosOf(Path file) throws IOException;
@@ -38,7 +41,7 @@ final class ReadTimer {
         this.reader = reader;
     }
 
-    /** Takes as long as the disk does. */
+    /** Times several reads of the file and records their median. Blocks if the disk hangs. */
     void measure(final Path file) {
         try {
             for (int i = 0; i < READS; i++) {
@@ -50,7 +53,7 @@ final class ReadTimer {
             medianNs = timesNs[READS / 2];
             cleanNeeded = Math.max(0, cleanNeeded - 1);
         } catch (final IOException failure) {
-            // No fallback to buffered reads: a figure of the page cache would make all others look slow.
+            // Do not fall back to buffered reads: a page cache latency would make all other disks look slow.
             medianNs = 0;
             cleanNeeded = TimedRead.isIoError(failure) ? CLEAN_MEASUREMENTS : cleanNeeded;
         } finally {
@@ -63,7 +66,10 @@ final class ReadTimer {
         return hasIoErrors;
     }
 
-    /** 0: not measured. */
+    /**
+     * Returns the median read latency in microseconds, or the age of a hung read if that is greater; 0 if there is no
+     * measurement.
+     */
     long micros() {
         final long waitedNs = isReading ? System.nanoTime() - startedNs : 0;
         return Math.ceilDiv(waitedNs > HANGS_NS ? Math.max(waitedNs, medianNs) : medianNs, 1_000);

@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Measures what a chunk can promise. Chunks on one file system share what is available there, so that together they never promise
- * more than there is: each gets an equal part of what is free and of what they use themselves.
+ * Measures the capacity that a chunk can offer. Chunks on one file system each get an equal share of its free space
+ * plus their own usage, so that together they never offer more than exists.
  *
- * <p>The promise is rounded down and kept as long as it is still true and near the measured figure, for the free space of a disk
- * that others use too changes all the time.
+ * <p>The capacity is rounded down, and left unchanged while it is still available and close to the measured value,
+ * because the free space of a shared disk changes constantly.
  */
 final class SiteMeter {
-    /** Part of the free space that is left to the journal, logs and others: one of so many. */
+    /** The free space divided by this number is left for the journal, logs and other users. */
     private static final int KEPT_BACK_PART = 20;
 
     private static final long KEPT_BACK_MAX = 4L << 30;
@@ -37,22 +37,22 @@ final class SiteMeter {
     }
 
     /**
-     * What was measured.
+     * The measurement of one chunk.
      *
-     * @param fileSystem    of the chunk.
-     * @param capacityBytes that the chunk may promise.
-     * @param thinUsedBytes of its thin segments' files.
-     * @param sharers       the chunks on its file system, itself included.
+     * @param fileSystem the chunk's file system.
+     * @param capacityBytes the capacity that the chunk may offer.
+     * @param thinUsedBytes the size of its thin segments' files.
+     * @param sharers the number of chunks on its file system, including itself.
      */
     record Measured(FileSystemReport fileSystem, long capacityBytes, long thinUsedBytes, int sharers) {}
 
-    /** Measures one of the chunks of this node; all of them are asked where they lie. */
+    /** Measures one chunk. {@code all} lists the node's chunks, to find those that share its file system. */
     Reading<Measured> measure(final ChunkSite site, final List<ChunkSite> all) {
         try {
             return probe.of(site.directory())
                     .flatMap(report -> report.space().map(space -> measured(site, all, report, space)));
         } catch (final UncheckedIOException unreadable) {
-            // A faulty disk is no reason to stop speaking for the others.
+            // A faulty disk must not stop the keepalives of the other chunks.
             return Reading.unavailable(site.directory() + " cannot be measured: " + unreadable.getMessage());
         }
     }
@@ -79,14 +79,17 @@ final class SiteMeter {
                 sharers);
     }
 
-    /** Where another chunk was found when it was measured last; asked only the first time. */
+    /** Returns the ID of a chunk's file system as of its last measurement, probing only if there is none. */
     private String fileSystemOf(final ChunkSite other) {
         return fileSystemByPort.computeIfAbsent(
                 other.port(),
                 port -> probe.of(other.directory()).map(SitePlanner::identity).orElse(""));
     }
 
-    /** The new promise of one of several chunks that share a file system; the former one where it still holds. */
+    /**
+     * Returns the capacity in bytes for one of the chunks that share a file system. Keeps {@code formerBytes} if it
+     * still fits and is close to the new value.
+     */
     static long promise(final long availableBytes, final long ownBytes, final int sharers, final long formerBytes) {
         final long mostBytes = (availableBytes + ownBytes) / sharers;
         final long keptBackBytes = Math.min(availableBytes / KEPT_BACK_PART, KEPT_BACK_MAX);
@@ -98,7 +101,10 @@ final class SiteMeter {
         return stillHolds ? formerBytes : roundedBytes;
     }
 
-    /** Bytes of the files below a directory, each rounded up; 0 where there is none. */
+    /**
+     * Returns the total size of the files below a directory, each rounded up to {@code grain}; 0 if the directory does
+     * not exist.
+     */
     private static long usedBytes(final Path directory, final long grain) {
         if (!Files.isDirectory(directory)) {
             return 0;

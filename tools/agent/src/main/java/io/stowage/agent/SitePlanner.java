@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses directories for new chunks on this machine's real file systems: the next chunk goes where its share would be largest. The
- * file system of the data directory always counts; others only if they are local disks that we may write to.
+ * Chooses the directories and ports of this node's chunks. A new chunk goes to the file system on which its share of
+ * free space would be largest. The data directory's file system is always a candidate; others must be local and
+ * writable.
  */
 final class SitePlanner {
     /** Smaller file systems (boot partitions and the like) are left alone. */
@@ -39,12 +40,13 @@ final class SitePlanner {
         this.dataDirectory = dataDirectory;
     }
 
-    /** A file system that may take chunks, and the folder for them there. */
+    /** A file system that may hold chunks, and the parent directory for them. */
     private record Candidate(String identity, Path folder, long availableBytes) {}
 
     /**
-     * Sites in directories that a person named, one each. A disk that carries the identity of a chunk is that chunk's, wherever it is now, and gets a new port
-     * if it comes from another node; else a directory that is known keeps its port and its promise, whether its disk is there or not.
+     * Returns one site for each configured directory. A disk with an identity file remains that chunk wherever it is
+     * mounted, and gets a new port if it comes from another node. Otherwise, a known directory keeps its port and
+     * capacity even if its disk is absent.
      */
     List<ChunkSite> named(final List<Path> directories, final AgentState before, final int firstPort) {
         final List<Path> paths = directories.stream()
@@ -70,7 +72,7 @@ final class SitePlanner {
         return sites;
     }
 
-    /** The chunks whose disks are at these paths, by what is written on them. */
+    /** Returns the sites for those paths that have an identity file. */
     private Map<Path, ChunkSite> marked(final List<Path> paths, final AgentState before, final int firstPort) {
         final Map<Path, ChunkIdentity> identities = identities(paths, before);
         final Map<Path, ChunkSite> marked = new HashMap<>();
@@ -110,7 +112,7 @@ final class SitePlanner {
         return identities;
     }
 
-    /** The site that a disk has on this node; null: it comes from another one. */
+    /** Returns the existing site of a disk on this node, or null if the disk comes from another node. */
     private static @Nullable ChunkSite own(final AgentState before, final ChunkIdentity identity, final Path path) {
         final ChunkSite there = at(path, before.sites());
         if (there != null && there.chunk() == identity.chunk()) {
@@ -145,7 +147,7 @@ final class SitePlanner {
         }
     }
 
-    /** Adds sites to those that are there until there are as many as wanted. */
+    /** Returns the existing sites, plus as many new ones as are needed to reach {@code wanted}. */
     List<ChunkSite> extend(final AgentState before, final int wanted, final int firstPort) {
         final List<ChunkSite> sites = new ArrayList<>(before.sites());
         if (sites.size() >= wanted) {
@@ -176,7 +178,7 @@ final class SitePlanner {
         return sites;
     }
 
-    /** What file system a path is on. */
+    /** Returns a key that identifies a file system: its device number, or else its mount point. */
     static String identity(final FileSystemReport report) {
         return report.deviceNumber().isBlank() ? report.mountPoint().toString() : report.deviceNumber();
     }
@@ -196,7 +198,10 @@ final class SitePlanner {
         return found;
     }
 
-    /** Is waited for, as the plan is saved there anyway. Without it chunks would go to other disks, only because this one is slow now. */
+    /**
+     * Probes the data directory's file system without a timeout, since the plan must be saved there anyway. A timeout
+     * would put chunks on other disks merely because this one is momentarily slow.
+     */
     private FileSystemReport ownFileSystem() {
         return switch (probe.await(dataDirectory)) {
             case Reading.Measured<FileSystemReport>(FileSystemReport own) -> own;
@@ -226,7 +231,7 @@ final class SitePlanner {
         return space.map(FileSystemSpace::availableBytes).orElse(0L);
     }
 
-    /** The first port from an offset on that no chunk has or had. */
+    /** Returns the first port from {@code firstPort + offset} that is not in {@code taken}. */
     static int nextPort(final Set<Integer> taken, final int firstPort, final int offset) {
         int candidate = offset;
         while (taken.contains(port(firstPort, candidate))) {

@@ -10,11 +10,15 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Follows the SMART values of each disk behind one file system, and picks the one to report: a keepalive has the figures of one disk. Errors count by how
- * recent they are, not by how many a disk has had in its life. A value that cannot be read this time stays as it was.
+ * Tracks the SMART values of each disk behind one file system and picks the worst, because a keepalive reports only one
+ * disk. Disks are ranked by recent errors, not by lifetime counts. A value that cannot be read keeps its previous
+ * reading.
  */
 final class SmartHistory {
-    /** One more error of an ATA disk may be a pending sector that goes away. It is reported once it has lasted so long. */
+    /**
+     * A single new error on an ATA disk may be a pending sector that clears. It is reported only after lasting this
+     * long.
+     */
     static final long PENDING_NS = TimeUnit.MINUTES.toNanos(30);
 
     private static final long RECENT_NS = TimeUnit.DAYS.toNanos(1);
@@ -22,7 +26,7 @@ final class SmartHistory {
     private final Map<String, Member> members = new TreeMap<>();
     private String reported = "";
 
-    /** What to report of a disk; the temperature is absent where it never had one. */
+    /** The SMART values to report for a disk. The temperature is empty if it was never read. */
     record Smart(DiskHealthReport report, long mediaErrors, Optional<Integer> celsius) {}
 
     private static final class Member {
@@ -74,7 +78,10 @@ final class SmartHistory {
         }
     }
 
-    /** Takes a reading of all disks; an empty list says that they could not be found. Returns the worst disk, if any was ever read. */
+    /**
+     * Records a reading of all disks, and returns the worst disk if any was ever read. An empty list means that the
+     * disks could not be found.
+     */
     Optional<Smart> worst(final List<DiskHealth> disks, final long nowNs) {
         if (!disks.isEmpty()) {
             members.keySet().retainAll(disks.stream().map(DiskHealth::device).toList());
@@ -97,7 +104,10 @@ final class SmartHistory {
         member.read(report, nowNs);
     }
 
-    /** The server sees new errors only between two counts of one disk. So a disk that takes over is first reported with its count before them. */
+    /**
+     * Returns the values to report for a disk. The server detects new errors only by comparing two counts of the same
+     * disk, so a newly selected disk is first reported with its count from before its recent errors.
+     */
     private Smart report(final Member member) {
         final boolean takesOver = !member.report.device().equals(reported);
         reported = member.report.device();

@@ -1,4 +1,7 @@
-/** A storage node's agent: registers the node and its chunks, measures their disks and network, and keeps them alive. Begin with {@link io.stowage.agent.NodeAgent}. */
+/**
+ * A storage node's agent, which registers the node and its chunks, measures their disks and network, and sends their
+ * keepalives. Start with {@link io.stowage.agent.NodeAgent}.
+ */
 @NullMarked
 package io.stowage.agent;
 

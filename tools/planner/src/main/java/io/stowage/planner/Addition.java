@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code --add} asks for. A count or size of 0 and an empty name were not told.
+ * A parsed {@code --add} option. A count or size of 0, or an empty name, means "not specified".
  *
  * <pre>
  *  [N] racks [of M nodes] [with DISKS] [pool P] [to ZONE]
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *  [N] disks [of SIZE] [pool P] to NODE, or to each node [in RACK or ZONE]
  * </pre>
  *
- * @param toEach whether the place stands for each of its nodes.
+ * @param toEach whether the disks are added to every node in {@code place}.
  */
 record Addition(
         Places.Kind kind,
@@ -29,7 +29,7 @@ record Addition(
         String pool,
         String place,
         boolean toEach) {
-    /** Of all additions together. */
+    /** The maximum number of disks that all additions of a plan may add together. */
     static final int MAX_DISKS = 16_384;
 
     private static final String DISK = "(?:disk|drive|osd|chunk)s?";

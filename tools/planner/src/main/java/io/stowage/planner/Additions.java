@@ -18,9 +18,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts new racks, nodes and disks into a sandbox, and says where. */
+/** Adds racks, nodes and disks to a sandbox, and describes where they were put. */
 final class Additions {
-    /** Of private IPv6 addresses, beside those of an inventory's nodes. */
+    /** The private IPv6 prefix of added nodes. It differs from the prefix of an inventory's nodes. */
     private static final long ADDRESS_PREFIX = 0xFD57_0002_0000_0000L;
 
     private final Sandbox sandbox;
@@ -31,7 +31,7 @@ final class Additions {
     private final List<NodeRow> staying;
     private final Set<List<Object>> takenPorts = new HashSet<>();
 
-    /** Of the racks that stay. */
+    /** The number of remaining nodes in each rack that is neither drained nor lost. */
     private final Map<Rack, Integer> nodeCounts = new LinkedHashMap<>();
 
     private int newRacks;
@@ -44,7 +44,10 @@ final class Additions {
         }
     }
 
-    /** @param leaving what is drained or lost, and so gets nothing new. The rack of a node that leaves stays. */
+    /**
+     * @param leaving the drained or lost parts of the cluster, which receive no additions. The rack of a leaving node
+     *     can still receive new nodes.
+     */
     Additions(
             final Sandbox sandbox,
             final Fleet fleet,
@@ -72,7 +75,7 @@ final class Additions {
         return parts.flatMap(part -> part.chunks().stream()).map(places::nodeOf).collect(Collectors.toSet());
     }
 
-    /** {@return a sentence on what was added} */
+    /** Applies an addition and returns a sentence that describes it. */
     String add(final Addition addition) {
         final List<Places.Part> named = addition.place().isEmpty() ? List.of() : places.find(addition.place());
         check(addition, named);
@@ -100,7 +103,10 @@ final class Additions {
         }
     }
 
-    /** Like those of the place, or like any where it has none of the pool. */
+    /**
+     * Returns the disks to add, modelled on the pool's disks in the given nodes, or on all of the pool's disks if these
+     * nodes have none.
+     */
     private List<DiskModel> models(final Addition addition, final Set<NodeRow> within) {
         final String pool = addition.pool().isEmpty() ? "" : places.pool(addition.pool());
         final List<ChunkRow> all = fleet.chunks().stream()
@@ -130,7 +136,7 @@ final class Additions {
                         : "each of " + words.nodes(nodes.size()));
     }
 
-    /** Each goes to the rack that has the fewest. */
+    /** Adds each node to the eligible rack with the fewest nodes, and returns a description. */
     private String addNodes(final int count, final List<DiskModel> disks, final Set<NodeRow> within) {
         final Set<Rack> named = within.stream().map(Rack::of).collect(Collectors.toSet());
         final List<Rack> racks =
@@ -156,7 +162,7 @@ final class Additions {
                         : "");
     }
 
-    /** Each goes to the zone that has the fewest nodes. */
+    /** Adds each rack to the eligible zone with the fewest nodes, and returns a description. */
     private String addRacks(final Addition addition, final List<DiskModel> disks, final Set<NodeRow> within) {
         final int nodeCount = addition.nodesPerRack() > 0
                 ? addition.nodesPerRack()
@@ -168,7 +174,7 @@ final class Additions {
                                 Long::longValue)
                         .intValue();
         final Set<String> zones = within.stream().map(NodeRow::zone).collect(Collectors.toCollection(TreeSet::new));
-        // With all its racks leaving, a zone takes a new one only if no other zone can.
+        // A zone whose racks are all leaving gets a new rack only if no other zone is eligible.
         if (nodeCounts.keySet().stream().anyMatch(rack -> zones.contains(rack.zone()))) {
             zones.retainAll(nodeCounts.keySet().stream().map(Rack::zone).collect(Collectors.toSet()));
         }

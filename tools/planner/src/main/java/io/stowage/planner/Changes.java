@@ -11,18 +11,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Does to a sandbox what the what-ifs say, all at once: nothing has moved between them. */
+/** Applies the what-if options to a sandbox simultaneously, so that no data moves between the changes. */
 final class Changes {
     private Changes() {}
 
-    /** {@return a sentence on each} */
+    /** Applies the losses, drains and additions, and returns one descriptive sentence for each change. */
     static List<String> apply(
             final WhatIf asked, final Sandbox sandbox, final Fleet fleet, final Places places, final Vocabulary words) {
         final List<Places.Part> lost = find(asked.losses(), places);
         final List<Places.Part> drained = find(asked.drains(), places);
         final FleetBuilder builder = new FleetBuilder(sandbox);
         chunks(lost).forEach(chunk -> lose(builder, chunk, places.nodeOf(chunk)));
-        // What is lost is taken out too, so that one query tells whether all that leaves finds room.
+        // Lost chunks are drained too, so that one drain query shows whether all displaced data fits.
         Stream.of(
                         chunks(lost),
                         chunks(drained),
@@ -65,7 +65,9 @@ final class Changes {
         return parts.stream().flatMap(part -> part.chunks().stream()).distinct().toList();
     }
 
-    /** In maintenance a missing disk would be waited for. */
+    /**
+     * Makes a chunk LOST. Suspends its node's maintenance, during which the engine would wait for the disk to return.
+     */
     private static void lose(final FleetBuilder builder, final ChunkRow chunk, final NodeRow node) {
         if (node.maintenance()) {
             builder.maintenance(node.node(), false);

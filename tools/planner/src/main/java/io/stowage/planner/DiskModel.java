@@ -16,12 +16,15 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a new disk is like. */
+/** The pool and tier sizes of a disk that a plan adds. */
 record DiskModel(String pool, long capacityBytes, long performanceBytes) {
     private static final Comparator<DiskModel> ORDER =
             Comparator.comparing(DiskModel::pool).thenComparingLong(DiskModel::bytes);
 
-    /** The disks of one new node, or the one new disk: what is commonest among the chunks, with what the addition tells instead. */
+    /**
+     * Returns the disks of one new node, or the single new disk. Any count or size that the addition omits is the most
+     * common one among {@code chunks}.
+     */
     static List<DiskModel> like(
             final List<ChunkRow> chunks,
             final Fleet fleet,
@@ -56,7 +59,7 @@ record DiskModel(String pool, long capacityBytes, long performanceBytes) {
                 addition.diskBytes() == 0 ? usual : usual.sized(addition.diskBytes()));
     }
 
-    /** Of equally common ones the largest: that is what was bought last. */
+    /** Returns the most common element. Ties go to the largest, which is probably the most recent purchase. */
     static <T> T commonest(final Stream<T> all, final ToLongFunction<T> size) {
         return Collections.max(
                         all.collect(Collectors.groupingBy(one -> one, LinkedHashMap::new, Collectors.counting()))
@@ -70,7 +73,7 @@ record DiskModel(String pool, long capacityBytes, long performanceBytes) {
         return new DiskModel(fleet.poolName(chunk.pool()), chunk.capacityBytes(), chunk.performanceBytes());
     }
 
-    /** The tiers keep their shares. */
+    /** Returns this model scaled to a new total size, with the same ratio between the tiers. */
     private DiskModel sized(final long newBytes) {
         final long performance = Math.round((double) newBytes * performanceBytes / bytes());
         return new DiskModel(pool, newBytes - performance, performance);
@@ -87,7 +90,7 @@ record DiskModel(String pool, long capacityBytes, long performanceBytes) {
         return tiers;
     }
 
-    /** As in {@code 12 OSDs of 7.3 TiB (hdd), 2 OSDs of 1.7 TiB (ssd)}. */
+    /** Describes disks, as in {@code 12 OSDs of 7.3 TiB (hdd), 2 OSDs of 1.7 TiB (ssd)}. */
     static String describe(final List<DiskModel> disks, final Vocabulary words) {
         return Places.listed(disks.stream()
                 .collect(Collectors.groupingBy(

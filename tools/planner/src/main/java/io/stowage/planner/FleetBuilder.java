@@ -33,8 +33,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Puts pools, nodes, chunks and their data into a sandbox, by the commands that operators, daemons and extent managers would send. A command that
- * is refused ends in a {@link ToolException}.
+ * Creates pools, nodes, chunks and their data in a sandbox, using the commands that operators, daemons and extent
+ * managers would send. A refused command throws a {@link ToolException}.
  */
 final class FleetBuilder {
     private static final long ALL_CAPABILITIES = -1L;
@@ -59,7 +59,10 @@ final class FleetBuilder {
         operator = sandbox.operator();
     }
 
-    /** A name that the engine takes: printable, and short enough. One that is cut keeps a hash of the whole. */
+    /**
+     * Returns a name that the engine accepts: printable and short enough. A truncated name ends in a hash of the full
+     * name.
+     */
     static String fitting(final String name) {
         final String printable = Printable.of(name);
         if (printable.getBytes(StandardCharsets.UTF_8).length <= Protocol.MAX_NAME_LENGTH) {
@@ -90,9 +93,9 @@ final class FleetBuilder {
     }
 
     /**
-     * Registers a chunk, which takes no data before {@link #keepAlive}.
+     * Registers a chunk, which accepts no data until {@link #keepAlive} is called.
      *
-     * @param id that it has elsewhere; 0: the next one.
+     * @param id the chunk's ID in the original cluster, or 0 to assign the next free ID.
      */
     Chunk chunk(final int id, final IpAddresses.Words ip, final int port, final String pool) {
         require(
@@ -102,7 +105,7 @@ final class FleetBuilder {
         return new Chunk((int) reply.chunk(), (int) reply.node(), ip, port);
     }
 
-    /** The chunk tells the bytes of its tiers, and whether it has an error. */
+    /** Sends a keepalive with the capacity of each tier, in bytes, and the chunk's warning flag. */
     void keepAlive(final Chunk chunk, final Map<Tier, Long> capacities, final boolean warns) {
         final KeepAliveWriter alive = local.keepAlive(daemon(chunk), -1);
         alive.fields().capabilities(ALL_CAPABILITIES).warning(warns ? BooleanType.TRUE : BooleanType.FALSE);
@@ -117,7 +120,10 @@ final class FleetBuilder {
         require(local.submit(gone.port(chunk.port()).encodedLength()), chunk);
     }
 
-    /** Makes a chunk DISCONNECTED without waiting: that is what a missing disk is while its node is in maintenance. */
+    /**
+     * Makes a chunk DISCONNECTED without waiting for a timeout, by reporting its disk as gone while its node is in
+     * maintenance.
+     */
     void silence(final Chunk chunk) {
         maintenance(chunk.node(), true);
         lose(chunk);
@@ -137,15 +143,15 @@ final class FleetBuilder {
         require(local.submit(command.chunk(chunk.id()).on(BooleanType.TRUE).encodedLength()), chunk);
     }
 
-    /** Makes a chunk REMOVING. That is never refused for want of room. */
+    /** Makes a chunk REMOVING. The engine never refuses this for lack of free space. */
     void drain(final Chunk chunk) {
         require(local.removeChunk(operator, chunk.id()), chunk);
     }
 
     /**
-     * Notes thick data on a chunk, for {@link #report}.
+     * Records thick data on a chunk, to be sent by {@link #report}.
      *
-     * @param widths of the pool's extents: bit w stands for w segments; 0: not known.
+     * @param widths the widths of the pool's extents as a bit set (bit w means w segments), or 0 if unknown.
      */
     void hold(
             final Chunk chunk,
@@ -161,12 +167,18 @@ final class FleetBuilder {
         }
     }
 
-    /** Reports all that was noted, once. A report tells widths for all its pools alike, so each set of them has an extent manager, from id 1 on. */
+    /**
+     * Sends all recorded data as space reports; call it only once. A report's widths apply to all its pools, so each
+     * distinct set of widths gets its own extent manager, numbered from 1.
+     */
     void report() {
         report(1);
     }
 
-    /** The same, where the ids below this one have reported already. */
+    /**
+     * Sends all recorded data as space reports, numbering the extent managers from {@code firstId} because lower IDs
+     * have already reported.
+     */
     void report(final int firstId) {
         int id = firstId;
         for (final Map.Entry<Long, List<Holding>> each : holdingsByWidths.entrySet()) {

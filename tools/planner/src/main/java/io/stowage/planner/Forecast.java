@@ -17,15 +17,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to the what-ifs.
+ * The predicted result of a plan's what-if options.
  *
- * @param changes        a sentence on each, as it was understood.
- * @param bytesPerSecond that a disk is taken to read and write for moves.
- * @param today          from when growth counts.
+ * @param changes one sentence for each change, showing how it was interpreted.
+ * @param bytesPerSecond the assumed throughput of one disk for moves, reads and writes together.
+ * @param today the date on which growth starts.
  */
 public record Forecast(
         List<String> changes, long bytesPerSecond, @Nullable Growth growth, LocalDate today, List<PoolOutcome> pools) {
-    /** Leaves the sandbox as it is. */
+    /** Computes the forecast on a copy of the sandbox, which is left unchanged. */
     static Forecast of(final Sandbox sandbox, final PlanPage before, final WhatIf asked, final LocalDate today) {
         final Understood understood = before.understood();
         final long speed = asked.bytesPerSecond();
@@ -76,14 +76,20 @@ public record Forecast(
         }
     }
 
-    /** The engine learns the redundancy from the data, so in an empty pool it cannot tell that there are too few nodes. */
+    /**
+     * Returns the raw bytes available for new data, or 0 if the pool has too few hosts for the redundancy. The engine
+     * cannot detect this in an empty pool, because it infers the redundancy from the stored data.
+     */
     static long newBytes(final PoolFigures pool, final @Nullable Redundancy redundancy) {
         return redundancy != null && pool.places() < redundancy.segments()
                 ? 0
                 : pool.room().newBytes();
     }
 
-    /** The figures of a copy in which each chunk holds its target, and those that leave are gone. */
+    /**
+     * Returns the pool figures after all moves, computed on a copy in which each chunk holds its final load and the
+     * lost and drained chunks are removed.
+     */
     private static List<PoolFigures> settle(final Sandbox changed, final Collection<Moves> pools) {
         final Set<Integer> gone = new HashSet<>();
         final Map<List<Object>, Long> bytes = new HashMap<>();
@@ -106,7 +112,10 @@ public record Forecast(
         return pools.stream().allMatch(pool -> pool.moves().isFeasible());
     }
 
-    /** Pools move side by side. */
+    /**
+     * Returns the estimated duration of all moves. Pools move data in parallel, so this is the time of the slowest
+     * pool.
+     */
     long seconds() {
         return pools.stream().mapToLong(PoolOutcome::seconds).max().orElse(0);
     }

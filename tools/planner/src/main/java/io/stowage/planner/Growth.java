@@ -9,18 +9,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How fast data grows.
+ * A parsed {@code --grow} option: the rate at which data grows.
  *
- * @param netBytesPerDay of users' data, before redundancy; null where the redundancy is not known.
- * @param rawBytesPerDay on the disks, with all copies.
- * @param pool           that takes it; empty: each is asked as if it took all.
+ * @param netBytesPerDay the growth of user data before redundancy, or null if the redundancy is unknown.
+ * @param rawBytesPerDay the growth on disk, including all copies.
+ * @param pool the pool that grows. If empty, each pool is evaluated as if it received all the growth.
  */
 record Growth(@Nullable Long netBytesPerDay, long rawBytesPerDay, String pool) {
     private static final Pattern WRITTEN =
             Pattern.compile("(?i)(?:by\\s+)?(.+?)(?:\\s+(?:in|to)\\s+(?:(?:pool|class)\\s+)?(.+))?");
     private static final Pattern BASIS = Pattern.compile("(?i)[\\s,]+(raw|net)\\b");
 
-    /** Reads {@code RATE [raw|net] [in POOL]}. Without a word it is users' data, where the redundancy is known. */
+    /**
+     * Parses {@code RATE [raw|net] [in POOL]}. The default is {@code net} if the redundancy is known, and {@code raw}
+     * otherwise.
+     */
     static Growth read(final String text, final @Nullable Redundancy redundancy, final Places places) {
         try {
             final Matcher written = WRITTEN.matcher(Typed.value(text));

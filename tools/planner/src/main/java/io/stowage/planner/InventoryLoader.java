@@ -21,12 +21,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Makes a cluster of an inventory, with Stowage's default settings: a pool for each class of disks, and a chunk for each disk that is not out. */
+/**
+ * Builds a sandbox cluster from an inventory, with Stowage's default settings: one pool for each device class, and one
+ * chunk for each disk that is not {@code OUT}.
+ */
 public final class InventoryLoader {
     private static final int MAX_POOLS = 1_000;
     private static final int MAX_PORT = 65_535;
 
-    /** Of private IPv6 addresses; nobody is ever spoken to there. */
+    /** The private IPv6 prefix of the nodes' made-up addresses, which are never contacted. */
     private static final long ADDRESS_PREFIX = 0xFD57_0001_0000_0000L;
 
     private static final long MISSING_PREFIX = 0xFD57_0003_0000_0000L;
@@ -42,7 +45,7 @@ public final class InventoryLoader {
         fleet = new FleetBuilder(sandbox);
     }
 
-    /** The result is to be closed. */
+    /** Returns a new sandbox that holds the inventory. The caller must close it. */
     public static Sandbox load(final Inventory inventory) {
         final List<Disk> disks = inventory.disks().stream()
                 .filter(disk -> disk.state() != Disk.State.OUT)
@@ -69,7 +72,10 @@ public final class InventoryLoader {
         }
     }
 
-    /** Puts each missing copy on a node of its own that is lost and leaves, so that the engine finds room for it as for any rebuild. */
+    /**
+     * Models each missing copy as an extra node that is lost and draining, so that the engine finds space for it as for
+     * any rebuild.
+     */
     static void addMissingCopies(final Sandbox sandbox, final List<Undersized> pools) {
         final FleetBuilder fleet = new FleetBuilder(sandbox);
         final List<FleetBuilder.Chunk> chunks = new ArrayList<>();
@@ -92,7 +98,7 @@ public final class InventoryLoader {
                 }
             }
         }
-        // All data of an inventory has one width, so one extent manager has reported it.
+        // All data of an inventory has the same width, so only extent manager 1 has reported so far.
         fleet.report(2);
         chunks.forEach(fleet::lose);
         chunks.forEach(fleet::drain);
@@ -168,7 +174,10 @@ public final class InventoryLoader {
                 : FleetBuilder.fitting(name);
     }
 
-    /** A datanode that is listed as one disk may be larger than a chunk can be. */
+    /**
+     * Returns the number of chunks that model a disk. A datanode that is listed as one disk may exceed the maximum
+     * chunk size.
+     */
     private static int partCount(final Disk disk) {
         return (int) Math.ceilDiv(Math.max(disk.capacityBytes(), disk.usedBytes()), Limits.MAX_BYTES);
     }

@@ -18,36 +18,41 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the lost disks of a pool's tier may have taken with them. Nobody here knows which data stands where, so these are bounds from sums: with a
- * share s of all bytes lost, an extent of w segments has lost s x w of them on average, and it is gone once it has lost more than it can spare.
+ * Bounds on the data loss caused by the lost disks in one tier of a pool.
  *
- * @param leastLostBytes of users' data are gone for certain; of bytes on the disks where the redundancy is not known, as are the other two.
- * @param mostLostBytes  at most, however the data was spread over nodes.
- * @param degradedBytes  at most lack some of their redundancy until they are rebuilt.
- * @param isNet          whether the redundancy is known.
+ * <p>The location of each extent is unknown, so the bounds come from totals. If a share s of all bytes is lost, an
+ * extent of w segments loses s x w of them on average, and is unrecoverable once it loses more than its redundancy
+ * tolerates.
+ *
+ * @param leastLostBytes the amount that is certainly lost.
+ * @param mostLostBytes the most that can be lost, however the data was spread over nodes.
+ * @param degradedBytes the most that has reduced redundancy until it is rebuilt.
+ * @param isNet true if the redundancy is known and the amounts are user data; false if they are raw bytes.
  */
 record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long degradedBytes, boolean isNet) {
-    /** Whether data is gone for good, from the best case to the worst. */
+    /** Whether data is permanently lost, ordered from the best case to the worst. */
     enum Verdict {
-        /** Too few nodes are hit for that. */
+        /** No data is lost, because too few nodes are affected. */
         NONE,
-        /** Not if the segments of each extent are spread evenly over the racks. */
+        /** No data is lost if the segments of each extent are spread evenly over the racks. */
         NONE_IF_SPREAD_OVER_RACKS,
-        /** The same of zones. */
+        /** No data is lost if the segments of each extent are spread evenly over the zones. */
         NONE_IF_SPREAD_OVER_ZONES,
-        /** Whatever had too many of its segments there. */
+        /** Data is lost if an extent had too many of its segments on the lost disks. */
         POSSIBLE,
-        /** More is lost than the redundancy of all data could spare. */
+        /** Data is certainly lost: the lost share exceeds what the redundancy can tolerate. */
         CERTAIN
     }
 
-    /** Of an inventory's sums, which are never quite those of one redundancy. */
+    /** The margin allowed for an inventory's totals, which never match a single redundancy scheme exactly. */
     private static final double TOLERANCE = 1.05;
 
     /**
-     * @param widths     of the extents in use, a bit each.
+     * Estimates the data loss in one tier of a pool.
+     *
+     * @param widths the extent widths in use, as a bit set.
      * @param nodesApart whether no two segments of an extent share a node.
-     * @return null where nothing that holds data is lost.
+     * @return null if no lost disk holds data.
      */
     static @Nullable LossRisk of(
             final List<TargetRow> rows,
@@ -72,7 +77,8 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
         final int widest = known != null
                 ? known.segments()
                 : widths == 0 ? Limits.MAX_SEGMENTS_PER_EXTENT : Long.SIZE - 1 - Long.numberOfLeadingZeros(widths);
-        // Where the code is not known, an extent spares one segment at least if it has two, and all but one at most.
+        // With unknown redundancy, an extent of two or more segments tolerates the loss of at least one, and at most
+        // all but one.
         final int leastSpare =
                 known != null ? widest - known.dataSegments() : widths == 0 || (widths & 1L << 1) != 0 ? 0 : 1;
         final int mostSpare = known != null ? leastSpare : widest - 1;
@@ -106,14 +112,20 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
                 known != null);
     }
 
-    /** The node of each place that holds one segment of an extent at most. */
+    /**
+     * Returns the nodes of the given chunks, with one entry for each placement host: per node if {@code nodesApart},
+     * otherwise per chunk.
+     */
     private static List<NodeRow> places(final List<TargetRow> rows, final Fleet fleet, final boolean nodesApart) {
         final Stream<NodeRow> nodes =
                 rows.stream().map(row -> Objects.requireNonNull(fleet.node(fleet.nodeOf(row.chunk()))));
         return (nodesApart ? nodes.distinct() : nodes).toList();
     }
 
-    /** The most segments of one extent that are hit, if they are spread over the domains as evenly as these have places. */
+    /**
+     * Returns the most segments that one extent can lose, assuming that its segments are spread over the failure
+     * domains as evenly as the domains' host counts allow.
+     */
     private static long mostHit(
             final List<NodeRow> hit, final List<NodeRow> all, final int width, final Function<NodeRow, Object> domain) {
         final Collection<Long> sizes = all.stream()

@@ -18,13 +18,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the engine would move in a tier of a pool, and whether that finds room.
+ * The data that the engine would move in one tier of a pool, and whether it fits.
  *
- * @param drain null: no chunk leaves.
- * @param isTight the drain fits by the sums, but so narrowly that its end is not certain.
- * @param risk  null: no data is on lost chunks.
- * @param undersized null: no copies were missing before. Those that were count as lost.
- * @param dataShare the part of what chunks hold that a move copies; the rest is metadata.
+ * @param drain the result of the drain query, or null if no chunk leaves.
+ * @param isTight whether the drain fits according to the totals, but so narrowly that it may not finish.
+ * @param risk the possible data loss, or null if no lost chunk holds data.
+ * @param undersized the copies that were already missing, which count as lost; null if there are none.
+ * @param dataShare the fraction of used space that a move copies; the rest is metadata.
  */
 record Moves(
         BalanceRow balance,
@@ -34,7 +34,7 @@ record Moves(
         @Nullable LossRisk risk,
         @Nullable Undersized undersized,
         double dataShare) {
-    /** By the pool's name and the tier, of a sandbox whose lost chunks are REMOVING too. */
+    /** Returns the moves, keyed by pool name and tier. The sandbox's lost chunks must also be REMOVING. */
     static Map<List<Object>, Moves> of(final Sandbox sandbox, final Fleet fleet, final Understood understood) {
         final BlockingQueries queries = sandbox.queries();
         final List<DrainRow> drains = queries.moves().drain(List.of());
@@ -71,7 +71,7 @@ record Moves(
         return all;
     }
 
-    /** Whether all data is there afterwards with its redundancy, as far as sums tell. */
+    /** Returns whether all data ends up with full redundancy, as far as totals can show. */
     boolean isFeasible() {
         return fits() && (risk == null || risk.verdict() != LossRisk.Verdict.CERTAIN);
     }
@@ -92,7 +92,7 @@ record Moves(
         return drain != null && drain.lessSpread();
     }
 
-    /** Of the copies that were missing before. */
+    /** Returns the bytes needed to create the copies that were missing before the changes. */
     long completedBytes() {
         return data(undersizedBytes());
     }
@@ -117,7 +117,7 @@ record Moves(
         return data(Math.round(balance.busiestBytes() * shareOfWay()));
     }
 
-    /** So many bytes on the disks without their metadata. */
+    /** Converts used disk space to data bytes by subtracting the share of metadata. */
     long data(final long bytes) {
         return dataShare == 1 ? bytes : Math.round(bytes * dataShare);
     }
@@ -126,18 +126,24 @@ record Moves(
         return undersized == null ? 0 : undersized.missingBytes();
     }
 
-    /** The engine leaves small differences alone, though it has targets for them. */
+    /**
+     * Returns whether the engine would rebalance. It ignores small differences in fill, although it computes targets
+     * for them.
+     */
     private boolean isBalanced() {
         return balance.state() != BalanceState.EVEN;
     }
 
-    /** How far chunks below their targets get towards them: without balance, only as far as what leaves fills them. */
+    /**
+     * Returns the fraction of the gap to their targets that underfilled chunks close: 1 with rebalancing, otherwise
+     * only what they receive from lost and drained chunks.
+     */
     private double shareOfWay() {
         final long leaving = load(BalanceRole.LOST) + load(BalanceRole.LEAVES);
         return isBalanced() ? 1 : (double) leaving / Math.max(1, leaving + balance.toMoveBytes());
     }
 
-    /** Adds what each chunk holds in the end, by its id and the tier. */
+    /** Puts each chunk's load after all moves into {@code bytes}, keyed by chunk ID and tier. */
     void putEnd(final Map<List<Object>, Long> bytes) {
         final double share = shareOfWay();
         for (final TargetRow row : targets) {

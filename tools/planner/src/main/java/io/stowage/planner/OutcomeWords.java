@@ -12,14 +12,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** What becomes of a pool, for somebody who does not know Stowage: a table of before and after, and a paragraph on each thing that happens. */
+/**
+ * Formats a pool's forecast for a reader who does not know Stowage: a before-and-after table, and one paragraph for
+ * each effect.
+ */
 final class OutcomeWords {
     private static final int LABEL_WIDTH = 25;
 
-    /** A smaller difference in fill needs no explanation. */
+    /** Differences in fill up to this size are not explained in the output. */
     private static final int NOTICED_PPM = 20_000;
 
-    /** A larger one is more than balance leaves by default, on disks of a usual size. */
+    /** A difference in fill above this is more than balancing leaves by default on disks of typical size. */
     private static final int FAR_APART_PPM = 100_000;
 
     private final Understood understood;
@@ -170,7 +173,7 @@ final class OutcomeWords {
         if (!ways.isEmpty()) {
             return String.join(" or ", ways);
         }
-        // With as many nodes as copies, only another disk of the same node can take a lost one.
+        // With as many nodes as copies, a lost disk can only be rebuilt on another disk of the same node.
         final boolean lacksSpare = pool.places() < pool.worst().widest()
                 || pool.room().chunks() == pool.worst().widest();
         return lacksSpare ? "nothing: no spare " + pool.place(words) : "nothing: too little free space";
@@ -284,7 +287,7 @@ final class OutcomeWords {
                         : "");
     }
 
-    /** No more exact than an estimate is. */
+    /** Formats an estimated duration, rounded to minutes, hours or days. */
     static String about(final long seconds) {
         if (seconds < 60) {
             return "less than a minute";

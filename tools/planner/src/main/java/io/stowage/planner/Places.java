@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds disks, nodes, racks, zones and pools by what people type. A name that may mean two things is refused. */
+/** Resolves names typed by the user to disks, nodes, racks, zones and pools. Ambiguous names are rejected. */
 final class Places {
-    /** What the engine calls the rack and the zone of a node that nobody has placed. */
+    /** The engine's rack and zone name for a node whose location was not specified. */
     private static final String UNTOLD = "default";
 
     private static final Pattern WITH_KIND = Pattern.compile("(?i)(?:(?:an?|the)\\s+)?([a-z]+)(?:[\\s:=]+(.+))?");
@@ -37,7 +37,7 @@ final class Places {
     private final Understood understood;
     private final List<Part> parts = new ArrayList<>();
 
-    /** What can be named. */
+    /** The levels of the topology that a user can name, each with its accepted synonyms. */
     enum Kind {
         DISK("disk|drive|osd|chunk"),
         NODE("node|host|server|datanode|machine"),
@@ -61,8 +61,8 @@ final class Places {
     /**
      * A disk, node, rack or zone.
      *
-     * @param path    tells it from others of its name.
-     * @param aliases shorter and other names, which count where nothing has that as its own.
+     * @param path a qualified name that distinguishes it from others with the same name.
+     * @param aliases alternative names, which match only if no part has that name or path.
      */
     record Part(Kind kind, String name, String path, List<String> aliases, List<ChunkRow> chunks) {
         long usedBytes() {
@@ -141,7 +141,10 @@ final class Places {
         return of(kind).findAny().isPresent();
     }
 
-    /** All that a list names: between commas or blanks, with or without their kind before them, and with {@code *} for any letters. */
+    /**
+     * Resolves a list of names separated by commas or spaces. A name may be preceded by its kind, such as {@code rack},
+     * and may contain the wildcard {@code *}.
+     */
     List<Part> find(final String typed) {
         final List<Part> found = new ArrayList<>();
         Kind kind = null;
@@ -188,7 +191,7 @@ final class Places {
             final Pattern pattern = Pattern.compile(
                     Stream.of(name.split("\\*+", -1)).map(Pattern::quote).collect(Collectors.joining(".*")),
                     Pattern.CASE_INSENSITIVE);
-            // The names of disks have their nodes' names in them, so nodes come first.
+            // Disk names contain their node's name, so nodes are tried first.
             return Stream.of(Kind.NODE, Kind.RACK, Kind.ZONE, Kind.DISK)
                     .filter(each -> kind == null || each == kind)
                     .map(each -> of(each).filter(
@@ -221,7 +224,10 @@ final class Places {
         return found.isEmpty() ? found : found.subList(0, 1);
     }
 
-    /** Two nodes of a rack may have one name: then only their addresses tell them and their disks apart. */
+    /**
+     * Returns a name that distinguishes {@code part} from the other matches: its path, or its address if two nodes of a
+     * rack have the same name.
+     */
     private static String apart(final Part part, final List<Part> all) {
         return all.stream().filter(other -> other.path().equals(part.path())).count() > 1
                 ? part.aliases().getLast()
@@ -260,7 +266,7 @@ final class Places {
                 of(shown).map(Part::name).toList());
     }
 
-    /** The name of a pool that has disks, as the engine has it. */
+    /** Resolves a typed pool name, ignoring case, to the engine's spelling. Only pools with disks match. */
     String pool(final String typed) {
         final List<String> names = fleet.chunks().stream()
                 .map(chunk -> fleet.poolName(chunk.pool()))
@@ -295,12 +301,12 @@ final class Places {
         };
     }
 
-    /** As in {@code host n1} or {@code osd.4 on n1}. */
+    /** Returns a part's display name, such as {@code host n1} or {@code osd.4 on n1}. */
     String title(final Part part) {
         return part.kind() == Kind.DISK ? part.path() : word(part.kind()) + ' ' + part.name();
     }
 
-    /** The first few. */
+    /** Joins names with commas, shortening a long list to the first few "and N more". */
     static String listed(final List<String> names) {
         return names.size() <= MOST_LISTED
                 ? String.join(", ", names)

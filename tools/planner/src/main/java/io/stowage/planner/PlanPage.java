@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The answer of {@code plan}: first what was understood, then how the pools stand today. */
+/** The output of {@code plan}: a summary of the input, followed by the current state of each pool. */
 record PlanPage(Understood understood, List<PoolFigures> today) implements Page {
     private static final int MIN_WIDTH = 40;
     private static final int MAX_WIDTH = 120;

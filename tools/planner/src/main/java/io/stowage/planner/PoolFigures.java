@@ -22,15 +22,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a tier of a pool stands: how full it is, what it still takes, and what its free space could rebuild.
+ * The capacity figures of one tier of a pool: its fill, the space for new data, and which losses its free space could
+ * rebuild.
  *
- * @param diskCount  chunks with capacity there, also those that take nothing.
- * @param fullestPpm fill of its fullest chunk, parts per million.
- * @param emptiestPpm the same of its emptiest.
- * @param worst      the loss that would be hardest to rebuild.
- * @param worstName  of a chunk in that loss; empty: nothing is stored.
- * @param areNodesApart whether each copy needs a node of its own; else a disk is enough.
- * @param reported   what its data survives; null for an inventory, and after a change.
+ * @param diskCount the number of chunks with capacity in the tier, including those that accept no new data.
+ * @param fullestPpm the fill of the fullest chunk, in parts per million.
+ * @param emptiestPpm the fill of the emptiest chunk.
+ * @param worst the loss that would be hardest to rebuild.
+ * @param worstName the name of a chunk in that loss, or empty if nothing is stored.
+ * @param areNodesApart whether each copy needs its own node, rather than only its own disk.
+ * @param reported the failures that the data survives according to spread reports; null for an inventory, and after a
+ *     change.
  */
 record PoolFigures(
         HeadroomRow room,
@@ -44,7 +46,7 @@ record PoolFigures(
         @Nullable PoolSafety reported) {
     private static final double MILLION = 1e6;
 
-    /** Of each tier of each pool that has capacity, as the sandbox stands now. */
+    /** Returns the sandbox's current figures for each pool and tier that has capacity. */
     static List<PoolFigures> of(final Sandbox sandbox) {
         final BlockingQueries queries = sandbox.queries();
         final Fleet fleet = Fleet.of(queries);
@@ -79,32 +81,38 @@ record PoolFigures(
         return pools;
     }
 
-    /** What copies may not share, and how many of these are in service: nodes, or disks. */
+    /** Returns the number of placement hosts in service: nodes, or disks if copies may share a node. */
     int places() {
         return areNodesApart ? room.nodes() : room.chunks();
     }
 
-    /** As in {@code node} or {@code disk}. */
+    /** Returns the noun for a placement host, such as {@code node} or {@code disk}. */
     String place(final Vocabulary words) {
         return areNodesApart ? words.node() : words.disk();
     }
 
-    /** Pools have other ids in a copy. */
+    /** Matches by pool name and tier, because pool IDs differ in a copied state. */
     private static Predicate<PoolSafety> sameAs(final HeadroomRow room) {
         return pool -> pool.name().equals(room.name()) && pool.row().tier() == room.tier();
     }
 
-    /** Whether a current report counts an extent that survives no failure. */
+    /** Returns whether a current spread report counts an extent that survives no failure. */
     boolean isUnprotected() {
         return reported != null && reported.isUnprotected();
     }
 
-    /** Whether current reports count extents that lack a copy or could be spread better, against what a plan assumes. */
+    /**
+     * Returns whether current spread reports count degraded or poorly spread extents, which a plan assumes do not
+     * exist.
+     */
     boolean contradictsAssumption() {
         return reported != null && reported.poorlySpread() + reported.row().degraded() > 0;
     }
 
-    /** Its figures in a list of another sandbox; null where it has no capacity there. */
+    /**
+     * Returns the entry for the same pool and tier among another sandbox's figures, or null if it has no capacity
+     * there.
+     */
     @Nullable
     PoolFigures in(final List<PoolFigures> others) {
         return others.stream()
@@ -121,7 +129,7 @@ record PoolFigures(
         return sandbox.diskNames().getOrDefault(chunk, fleet.chunkName(chunk));
     }
 
-    /** With what new data may take in users' bytes, where the redundancy is known. */
+    /** Returns the figures as JSON. The space for new user data is null unless the redundancy is known. */
     Map<String, @Nullable Object> json(final @Nullable Redundancy redundancy) {
         return Json.object(
                 "pool",

@@ -7,11 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of a tier of a pool.
+ * The forecast for one tier of a pool.
  *
- * @param after   once all has moved; null where that cannot be, or no disk is left.
- * @param seconds that the moves take, an estimate.
- * @param days    for which the room lasts afterwards; null: not asked, or there is no afterwards.
+ * @param after the figures after all moves, or null if the moves are not feasible or no disk is left.
+ * @param seconds the estimated duration of the moves.
+ * @param days how long the free space then lasts; null if no growth applies or {@code after} is null.
  */
 record PoolOutcome(
         PoolFigures before,
@@ -19,7 +19,7 @@ record PoolOutcome(
         @Nullable PoolFigures after,
         long seconds,
         @Nullable Long days) {
-    /** Beyond this no date is told. */
+    /** 100 years. No date is given for free space that lasts longer. */
     static final long MOST_DAYS = 36_525;
 
     @Nullable

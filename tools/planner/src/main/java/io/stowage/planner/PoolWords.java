@@ -16,14 +16,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The figures of a pool for somebody who does not know Stowage: a chunk is a disk. */
+/** Formats a pool's figures for a reader who does not know Stowage, so chunks are called disks. */
 final class PoolWords {
-    /** A smaller ratio between the plan's figure and Ceph's is not worth a remark. */
+    /** The plan's free space must exceed Ceph's MAX AVAIL by this factor before the output explains the difference. */
     private static final double NOTICED_GAIN = 1.05;
 
     private PoolWords() {}
 
-    /** A heading, and a paragraph each on fill, new data, survival, rebuilds and the assumed spread. */
+    /** Returns a heading and one paragraph each on fill, new data, survival, rebuilds and the assumed spread. */
     static List<String> of(final PoolFigures pool, final Understood understood, final int width) {
         final Vocabulary words = understood.words();
         final HeadroomRow room = pool.room();
@@ -60,7 +60,10 @@ final class PoolWords {
         return lines;
     }
 
-    /** What the disks of an inventory that are down leave to be rebuilt; empty if none is down. */
+    /**
+     * Describes the pool's disks that the inventory lists as down, and how much must be rebuilt. Returns an empty
+     * string if none is down.
+     */
     private static String down(final HeadroomRow room, final Understood understood) {
         final Map<Disk.State, List<Disk>> disks = understood.disks().stream()
                 .filter(disk -> InventoryLoader.pool(disk).equals(room.name()))
@@ -88,7 +91,7 @@ final class PoolWords {
                 + ". The figures below are before that rebuild; --balance shows the outcome and the risk of data loss";
     }
 
-    /** Ceph's own figure for new data, beside the plan's; empty for other systems. */
+    /** Compares Ceph's MAX AVAIL with the plan's space for new data. Returns an empty string for other systems. */
     static String maxAvail(final PoolFigures pool, final Understood understood) {
         final Long bytes = understood.maxAvailBytes().get(pool.room().name());
         final Redundancy redundancy = understood.redundancy();
@@ -134,7 +137,10 @@ final class PoolWords {
                         : "; " + Text.bytes(room.keptBytes()) + " more are kept free for a rebuild");
     }
 
-    /** Only spread reports show this; empty where there is no data. */
+    /**
+     * Describes which failures the data survives, which is known only from spread reports. Returns an empty string if
+     * the pool has no data.
+     */
     static String survives(final PoolFigures pool) {
         final PoolSafety reported = pool.reported();
         if (reported != null) {
@@ -143,7 +149,7 @@ final class PoolWords {
         return pool.room().allocatedBytes() == 0 ? "" : "not known: an inventory does not show where the copies are";
     }
 
-    /** As in {@code copies are spread as evenly as possible over 9 hosts in 3 racks}. */
+    /** Describes the assumed spread, as in {@code copies are spread as evenly as possible over 9 hosts in 3 racks}. */
     static String assumedSpread(final HeadroomRow room, final Vocabulary words) {
         return "copies are spread as evenly as possible over "
                 + (room.nodes() == 1 ? words.disks(room.chunks()) + " on " : "") + words.nodes(room.nodes())
@@ -191,7 +197,10 @@ final class PoolWords {
                 + furtherNode(pool, words);
     }
 
-    /** With as many nodes as copies, free space on the other nodes does not help. */
+    /**
+     * Returns a remark for a pool with exactly as many nodes as copies, where free space on other nodes cannot be used
+     * for a rebuild; otherwise an empty string.
+     */
     private static String furtherNode(final PoolFigures pool, final Vocabulary words) {
         return pool.areNodesApart() && pool.places() == pool.worst().widest()
                 ? "; each " + words.node() + " holds one copy, so a lost " + words.disk() + " is rebuilt on its own "
@@ -203,7 +212,7 @@ final class PoolWords {
         return ", and " + Text.count(pool.places()) + (pool.places() == 1 ? " is" : " are") + " in service";
     }
 
-    /** The free space suffices to rebuild any one of these. */
+    /** Returns the alternative losses, such as "1 rack" and "3 nodes", that the free space suffices to rebuild. */
     static List<String> losable(final HeadroomRow room, final Vocabulary words) {
         final List<String> ways = new ArrayList<>();
         add(ways, room.losableZones(), "zone");

@@ -6,18 +6,24 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Bytes in a time, as people write them: {@code 2TiB/day}, {@code 10 TB a month}, {@code 50 MB/s}, {@code 1 Gbit/s}. */
+/**
+ * A data rate parsed from text such as {@code 2TiB/day}, {@code 10 TB a month}, {@code 50 MB/s} or {@code 1 Gbit/s}.
+ */
 record Rate(long bytes, long seconds) {
     static final long DAY_SECONDS = 86_400;
 
-    /** A year of 365.25 days, so that a month is a twelfth of it. */
+    /** A year of 365.25 days. A month counts as a twelfth of it. */
     private static final long YEAR_SECONDS = DAY_SECONDS * 1_461 / 4;
 
     private static final Pattern WRITTEN =
             Pattern.compile("(?i)(.+?)(?:\\s*/\\s*|\\s+(?:per|an?|each|every)\\s+|\\s+(?=[a-z]+ly$))([a-z]+)");
     private static final Pattern BITS = Pattern.compile("(?i)(.*[kmgt])bits?");
 
-    /** @throws IllegalArgumentException if it is none; the message is a clause that begins with 'it'. */
+    /**
+     * Parses a rate.
+     *
+     * @throws IllegalArgumentException if the text is not a rate; the message is a clause that begins with "it".
+     */
     static Rate read(final String text) {
         final Matcher written =
                 WRITTEN.matcher(Typed.value(text).replaceFirst("bps$", "bit/s").replaceFirst("Bps$", "B/s"));
@@ -29,7 +35,9 @@ record Rate(long bytes, long seconds) {
         return new Rate(bytes, seconds(written.group(2)));
     }
 
-    /** Nobody plans in bytes, so a figure alone has lost its unit. */
+    /**
+     * Parses a positive size into bytes. A bare number is rejected, because the user has probably forgotten the unit.
+     */
     static long size(final String text) {
         final long bytes = Quantity.SIZE.read(text);
         if (text.chars().noneMatch(Character::isLetter)) {
@@ -57,7 +65,7 @@ record Rate(long bytes, long seconds) {
         };
     }
 
-    /** At least one byte. */
+    /** Returns the bytes that accumulate at this rate in the given time, but at least 1. */
     long bytesIn(final long otherSeconds) {
         return Math.max(1, Math.round((double) bytes * otherSeconds / seconds));
     }

@@ -17,11 +17,14 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** An engine that holds a cluster and serves nobody: whatever is done to it changes nothing else. Its clock stands still, so no chunk falls silent. */
+/**
+ * An isolated in-memory engine on which the planner tries changes without affecting a real cluster. Its clock never
+ * advances, so no chunk times out.
+ */
 public final class Sandbox implements AutoCloseable {
     private static final long SESSION_ID = 1;
 
-    /** Any time will do; a fixed one gives the same answers each time. */
+    /** An arbitrary start time, fixed to make results reproducible. */
     private static final long START_MS = 1_700_000_000_000L;
 
     private final LocalEngine local;
@@ -31,12 +34,15 @@ public final class Sandbox implements AutoCloseable {
     private final List<String> notes = new ArrayList<>();
     private DataSafety reported = DataSafety.NONE;
 
-    /** Takes over an engine that has a state. */
+    /** Takes ownership of an engine that is already initialised. */
     Sandbox(final LocalEngine local) {
         this.local = local;
     }
 
-    /** An empty cluster by the newest rules, with room for so much and one more: its memory is taken at once, and costs time. Nothing can be reserved. */
+    /**
+     * Creates an empty cluster at the newest feature level. Its tables are sized just above the given counts, because
+     * their memory is allocated up front, which takes time. It does not support reservations.
+     */
     static Sandbox empty(final int nodes, final int chunks, final int pools) {
         final int nodeLimit = Math.min(Limits.MAX_CHUNKS, nodes + 1);
         final int chunkLimit = Math.min(Limits.MAX_CHUNKS, chunks + 1);
@@ -53,32 +59,40 @@ public final class Sandbox implements AutoCloseable {
         return new Sandbox(new LocalEngine(new Engine(limits, RulesLevel.NEWEST), START_MS).start(1, 1, 1));
     }
 
-    /** For commands, and for queries that the SDK does not know. */
+    /** Returns the engine, for commands and for queries that the SDK does not offer. */
     public LocalEngine local() {
         return local;
     }
 
-    /** Who sends them. */
+    /** Returns the sender to use for operator commands. */
     Sender operator() {
         return operator;
     }
 
-    /** The same queries that a server answers. */
+    /** Returns the SDK's query interface, answered by this engine. */
     public BlockingQueries queries() {
         return queries;
     }
 
-    /** What an inventory calls the chunks, by their ids; empty for Stowage's own. */
+    /**
+     * Returns the mutable map from chunk ID to the inventory's disk name. Chunks of a Stowage cluster have no entry.
+     */
     Map<Integer, String> diskNames() {
         return diskNames;
     }
 
-    /** Sentences on how it differs from what it was made of; whoever fills it adds them. */
+    /**
+     * Returns the mutable list of notes on how the sandbox differs from its source. The code that loads the sandbox
+     * adds them.
+     */
     public List<String> notes() {
         return notes;
     }
 
-    /** What the spread reports of the original cluster show; nothing for an inventory or a changed copy. */
+    /**
+     * Returns the data safety from the original cluster's spread reports. It is empty for an inventory or a changed
+     * copy.
+     */
     DataSafety reported() {
         return reported;
     }

@@ -34,7 +34,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Copies Stowage's own state into a sandbox. It only reads, so the server may run. */
+/** Copies the state of a Stowage cluster into a sandbox. It only queries a server, so the server can keep running. */
 public final class StateCopy {
     private static final int LAST_PORT = 65_535;
 
@@ -73,7 +73,10 @@ public final class StateCopy {
         return rules.newestLevel() >= RulesLevel.V0_3;
     }
 
-    /** The very state of a started engine, raised to the newest feature level. Closing the sandbox closes the engine. */
+    /**
+     * Wraps a started engine in a sandbox without copying it, and raises it to the newest feature level. Closing the
+     * sandbox closes the engine.
+     */
     public static Sandbox ofEngine(final Engine engine) {
         final Sandbox sandbox = new Sandbox(new LocalEngine(engine, engine.timestampMs()));
         noteLevel(engine.level(), sandbox.notes());
@@ -86,8 +89,9 @@ public final class StateCopy {
     }
 
     /**
-     * What a server's queries tell, by the newest rules: settings, pools, nodes, and chunks with their ids, states and allocated bytes. They do not tell
-     * whose the bytes are, so all are thick and belong to made-up extent managers. To be closed.
+     * Rebuilds a server's state from its queries, at the newest feature level: settings, pools, nodes, and chunks with
+     * their IDs, states and allocated bytes. The queries do not show who owns the bytes, so all become thick data of
+     * made-up extent managers. The caller must close the result.
      */
     public static Sandbox ofServer(final BlockingQueries server) {
         final StateCopy copy = new StateCopy(server, Set.of(), Map.of());
@@ -102,11 +106,12 @@ public final class StateCopy {
     }
 
     /**
-     * The same of a sandbox, with no licence in the way. To be closed.
+     * Copies a sandbox through its queries, omitting the licence so that its limits do not apply. The caller must close
+     * the result.
      *
-     * @param spare nodes and chunks that can be added to the copy.
-     * @param gone  ids of chunks that the copy does not have.
-     * @param bytes that chunks hold in the copy, by id and tier, where that is not what they hold now.
+     * @param spare how many nodes, and how many chunks, can be added to the copy.
+     * @param gone the IDs of the chunks to omit.
+     * @param bytes replacement values for the chunks' allocated bytes, keyed by chunk ID and tier.
      */
     static Sandbox of(
             final Sandbox original, final int spare, final Set<Integer> gone, final Map<List<Object>, Long> bytes) {
@@ -166,7 +171,10 @@ public final class StateCopy {
         }
     }
 
-    /** A chunk whose place another one has taken has no port, and cannot be registered without. */
+    /**
+     * Returns the chunk's port, or an unused one if it has none because another chunk took over its address.
+     * Registration requires a port.
+     */
     private static int port(final ChunkRow row, final Set<String> addresses) {
         int port = row.port() == 0 ? LAST_PORT : row.port();
         while (row.port() == 0 && !addresses.add(row.ip() + ' ' + port)) {
@@ -201,7 +209,10 @@ public final class StateCopy {
         }
     }
 
-    /** The share of the reported segments; bytes that are only reserved have none yet, and count as one. */
+    /**
+     * Returns the number of segments that corresponds proportionally to {@code bytes}. The result is at least 1,
+     * because space that is only reserved has no segments yet.
+     */
     private static long segments(final SpaceRow space, final long bytes) {
         return Math.max(1, Math.round((double) space.segments() * bytes / Math.max(1, space.allocated())));
     }
@@ -237,7 +248,11 @@ public final class StateCopy {
         noteLevel(rules.level(), notes);
     }
 
-    /** Below level 3 of the rules a server tells only its widest extents, and it may count thin data otherwise than the copy. */
+    /**
+     * Adds a note for each pool whose space for new data differs between server and copy by more than 1 % of its
+     * capacity. Below feature level 3 a server reports only its widest extents, and it may account for thin data
+     * differently.
+     */
     private void noteOtherRoom(final List<HeadroomRow> rooms, final Sandbox sandbox) {
         for (final HeadroomRow copied : sandbox.queries().headroom()) {
             rooms.stream()
@@ -250,7 +265,7 @@ public final class StateCopy {
         }
     }
 
-    /** A plan is about hardware, and assumes a licence that covers it. */
+    /** Adds notes about the licence's expiry and limits. A plan ignores them, because it is about hardware. */
     private static void noteLicence(final BlockingQueries state, final List<String> notes) {
         final Licence licence = state.licence();
         if (licence.isExpiredAt(state.status().timeMs())) {

@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool of an inventory whose data stands on fewer nodes than its redundancy takes: each of them holds one copy of everything, and the other
- * copies do not exist.
+ * An inventory pool whose data is on fewer nodes than its redundancy requires. Each node holds one copy of everything,
+ * and the remaining copies do not exist.
  *
- * @param copyBytes that one copy takes on the disks.
- * @param place     of one of the nodes.
+ * @param copyBytes the disk space that one copy uses.
+ * @param place the location of one of the nodes.
  */
 record Undersized(String pool, Redundancy redundancy, int heldCopies, long copyBytes, Place place) {
-    /** Nodes whose data differs by more than this factor do not hold the same. */
+    /** Nodes whose amounts of data differ by more than this factor are not assumed to hold the same data. */
     private static final double TOLERANCE = 1.1;
 
     static List<Undersized> of(final List<Disk> disks, final Redundancy redundancy) {
@@ -50,7 +50,7 @@ record Undersized(String pool, Redundancy redundancy, int heldCopies, long copyB
         if (held >= redundancy.segments() || held < redundancy.dataSegments()) {
             return null;
         }
-        // A single node with enough disks keeps its copies apart by disk.
+        // A single node with enough disks is assumed to hold all copies, on different disks.
         if (held == 1 && holding.size() >= redundancy.segments()) {
             return null;
         }
@@ -75,12 +75,12 @@ record Undersized(String pool, Redundancy redundancy, int heldCopies, long copyB
         return missingCopies() * copyBytes;
     }
 
-    /** The chunks that stand in for one missing copy. */
+    /** Returns the number of chunks needed to model one missing copy. */
     int partCount() {
         return (int) Math.ceilDiv(copyBytes, Limits.MAX_BYTES);
     }
 
-    /** As in {@code 2 of the 3 replicas}. */
+    /** Formats a number of copies, as in {@code 2 of the 3 replicas}. */
     String some(final int count) {
         return Text.count(count) + " of the "
                 + (redundancy.dataSegments() == 1

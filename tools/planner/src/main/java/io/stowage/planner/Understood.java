@@ -18,15 +18,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a plan starts from, as it is told before any answer.
+ * A summary of a plan's input, printed with the results so that the user can check how it was interpreted.
  *
- * @param source     the system of an inventory, or which of Stowage's states it is.
- * @param redundancy that an inventory is planned with; null for Stowage's own state, which may have many, unless one is told.
- * @param disks      of an inventory; none for Stowage's own state.
- * @param undersized those of its pools that lack copies.
- * @param warnings   those of the notes that are shown next to the verdict.
- * @param hasMissingData whether the other system reports data that cannot be read.
- * @param maxAvailBytes Ceph's MAX AVAIL after redundancy, by pool.
+ * @param source the system that the inventory came from, or a description of the Stowage state.
+ * @param redundancy the redundancy that the plan assumes. For a Stowage state, which may mix several, it is null unless
+ *     the user specified one.
+ * @param disks the inventory's disks; empty for a Stowage state.
+ * @param undersized the inventory's pools that lack copies.
+ * @param warnings the subset of the notes that is shown next to the verdict.
+ * @param hasMissingData whether the source system reports unreadable data.
+ * @param maxAvailBytes Ceph's MAX AVAIL in bytes of user data, by pool.
  */
 public record Understood(
         String source,
@@ -124,7 +125,9 @@ public record Understood(
         return Vocabulary.of(source);
     }
 
-    /** What stands behind a heading over the engine's answers. */
+    /**
+     * Returns the suffix for a heading above results that depend on estimated disk sizes or usage, or an empty string.
+     */
     String caveat() {
         return disks.stream().anyMatch(disk -> disk.isEstimated() && disk.state() != Disk.State.OUT)
                 ? ", from estimates"
@@ -139,7 +142,7 @@ public record Understood(
                 .orElse(null);
     }
 
-    /** The part of a pool's use that is data, not metadata. */
+    /** Returns the fraction of a pool's used space that is data rather than metadata. */
     double dataShare(final String pool) {
         long data = 0;
         long metadata = 0;
@@ -152,7 +155,10 @@ public record Understood(
         return metadata == 0 ? 1 : (double) data / (data + metadata);
     }
 
-    /** Whether all disks of a pool are down with an estimated usage, so that it may have held nothing. */
+    /**
+     * Returns whether all disks of a pool are down and have only estimated usage, in which case the pool may have been
+     * empty.
+     */
     boolean isAllGuessed(final String pool) {
         return !disks.isEmpty()
                 && disks.stream()
@@ -165,7 +171,7 @@ public record Understood(
         return disks.stream().anyMatch(Disk::isEstimated);
     }
 
-    /** Without the warnings. */
+    /** Returns the summary and the notes, except warnings, wrapped to {@code width} columns. */
     List<String> lines(final int width) {
         final String summary = source + ": " + words().nodes(nodeCount)
                 + (rackCount == 0 ? "" : " in " + Text.count(rackCount, "rack"))

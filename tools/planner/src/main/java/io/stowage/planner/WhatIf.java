@@ -9,10 +9,11 @@ import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The what-if questions of a plan, each in the words of its option of {@code stowage plan}.
+/**
+ * The what-if options of {@code stowage plan}, as unparsed text.
  *
- * @param growth null: not asked.
- * @param speed  of one disk during moves; null: the default.
+ * @param growth the growth rate, or null if not specified.
+ * @param speed the throughput of one disk during moves, or null for the default.
  */
 public record WhatIf(
         List<String> additions,
@@ -21,7 +22,10 @@ public record WhatIf(
         @Nullable String growth,
         boolean balances,
         @Nullable String speed) {
-    /** One phrase for each question; a blank one is not asked. With none, the question is what balancing would do. */
+    /**
+     * Creates the options from one phrase each, ignoring blank phrases. If all are blank, the plan shows what balancing
+     * would do.
+     */
     public static WhatIf of(final String add, final String drain, final String lose, final String grow) {
         return new WhatIf(
                 phrase(add),
@@ -33,9 +37,9 @@ public record WhatIf(
     }
 
     /**
-     * What {@code plan --json} prints for a server's state, which is only read.
+     * Returns what {@code plan --json} would print for a server's state, which is left unchanged.
      *
-     * @throws ToolException where the words are not understood.
+     * @throws ToolException if an option cannot be parsed or resolved.
      */
     public Object answer(final BlockingQueries state) {
         try (Sandbox sandbox = StateCopy.ofServer(state)) {
@@ -44,7 +48,7 @@ public record WhatIf(
         }
     }
 
-    /** The answer; today's figures where nothing is asked. */
+    /** Returns the forecast, or only the current figures if no what-if option is set. */
     public Page page(final Sandbox sandbox, final Understood understood, final Instant now) {
         final PlanPage today = new PlanPage(understood, PoolFigures.of(sandbox));
         return isAsked()

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The answer to what-ifs: the verdict, what was asked, each pool before and after, and last what was read. */
+/**
+ * The output of {@code plan} with what-if options: the verdict, the requested changes, each pool before and after, and
+ * a summary of the input.
+ */
 public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
     @Override
     public Object json() {
@@ -60,7 +63,7 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
         return String.join("\n", lines);
     }
 
-    /** The worst comes first. */
+    /** Returns the opening paragraph, with the most serious result first. */
     private String verdict() {
         final OutcomeWords words = new OutcomeWords(today.understood(), forecast);
         final List<String> sentences = new ArrayList<>();

@@ -1,14 +1,16 @@
 /**
- * {@code stowage plan}: questions to an engine that no server runs. A {@code Sandbox} is such an engine; {@code InventoryLoader} fills one from
- * another system's inventory, and {@code StateCopy} from Stowage's own state. {@code PoolFigures} is what is asked of it, and {@code PlanPage} shows it.
+ * Capacity planning for {@code stowage plan}, using an in-memory engine without a server. A {@code Sandbox} holds that
+ * engine. {@code InventoryLoader} fills it from another system's inventory, and {@code StateCopy} from a Stowage
+ * cluster. {@code PoolFigures} holds the query results, and {@code PlanPage} prints them.
  *
- * <p>A what-if is a {@code Forecast}, over three sandboxes:
+ * <p>A {@code Forecast} evaluates the what-if options with three sandboxes:
  *
- * <pre>
- *  today                                          the figures before
- *  a copy with Changes, as ordinary commands      the engine's targets: what moves, and whether it fits (Moves, LossRisk)
- *  a copy of that which holds the targets         the figures after
- * </pre>
+ * <ol>
+ *   <li>The current state gives the figures before the changes.
+ *   <li>A copy, to which {@code Changes} are applied as ordinary commands, gives the engine's balance targets: what
+ *       moves and whether it fits ({@code Moves}, {@code LossRisk}).
+ *   <li>A second copy, in which each chunk holds its target, gives the figures after the changes.
+ * </ol>
  */
 @NullMarked
 package io.stowage.planner;

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** A storage node's agent, until a signal. */
+/** {@code stowage agent}: runs a storage node's agent until it is stopped by a signal or a time limit. */
 @Command(
         name = "agent",
         description =
@@ -35,7 +35,7 @@ public final class Agent implements Runnable {
     @Option(names = "--seconds", paramLabel = "N", description = "Stop after this many seconds.")
     private @Nullable Double seconds;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Agent() {}
 
     @Override

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What a node and its chunks are registered with. A mixin. */
+/** A picocli mixin with the options for registering a node and its chunks. */
 public final class AgentOptions {
     @Option(names = "--chunks", paramLabel = "N", description = "Chunks on this machine. Default: 3.")
     private @Nullable Integer chunks;
@@ -59,7 +59,7 @@ public final class AgentOptions {
             description = "Storage pool of the chunks. Default: the default pool.")
     private @Nullable String pool;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public AgentOptions() {}
 
     /** Starts an agent with these options applied over the configuration. */

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** SIGHUP, the usual request to read the configuration again. Without a handler it would end the process. */
+/** Catches SIGHUP, the conventional request to reload the configuration, which would otherwise end the process. */
 final class Hangup {
     private static final Logger LOGGER = LoggerFactory.getLogger(Hangup.class);
 
@@ -14,7 +14,10 @@ final class Hangup {
 
     private Hangup() {}
 
-    /** By reflection, for the compiler's warning against {@code sun.misc.Signal} cannot be suppressed, and Java has nothing else. */
+    /**
+     * Installs the signal handler. It uses reflection because Java has no alternative to {@code sun.misc.Signal}, and
+     * the compiler's warning about that class cannot be suppressed.
+     */
     static Hangup listen() {
         final Hangup hangup = new Hangup();
         try {
@@ -40,7 +43,7 @@ final class Hangup {
         return hangup;
     }
 
-    /** Whether it has come since the last call. */
+    /** Returns whether SIGHUP was received since the last call. */
     boolean take() {
         return hasCome.getAndSet(false);
     }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Reserves space for new extents by hand, on behalf of an extent manager. */
+/** {@code stowage alloc}: manually reserves space for new extents on behalf of an extent manager. */
 @Command(
         name = "alloc",
         description = "Reserve space for new extents on behalf of an extent manager, and print their placement.",
@@ -44,7 +44,7 @@ public final class Alloc extends ClientCommand {
     private static final int SEGMENTS_PER_REQUEST = 16_384;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /** Extents in the table for people. */
+    /** The maximum number of extents in the text output. */
     private static final int MAX_SHOWN = 10_000;
 
     @Mixin
@@ -100,7 +100,7 @@ public final class Alloc extends ClientCommand {
     private List<Integer> excluded = List.of();
     private List<Integer> held = List.of();
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Alloc() {}
 
     @Override
@@ -223,9 +223,10 @@ public final class Alloc extends ClientCommand {
     }
 
     /**
-     * Ends a command that did not get all: what it got before is kept where a part was wanted, and given back otherwise.
+     * Cleans up after an incomplete allocation and returns the exception to throw. Extents already granted are kept
+     * with {@code --partial}, and released otherwise.
      *
-     * @param unknown extents of a request that nobody has answered.
+     * @param unknown the number of extents in a request that got no reply, and so may have been reserved.
      */
     private ToolException refused(
             final BlockingOperator operator,

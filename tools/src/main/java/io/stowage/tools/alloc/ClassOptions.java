@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Which kind of space: tier, provision, priority, size of a segment. A mixin. */
+/** A picocli mixin that selects the space class (tier, provision and priority) and the segment size. */
 public final class ClassOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
@@ -46,24 +46,24 @@ public final class ClassOptions {
             description = "Nominal size of a segment, as in 256MiB. Default: that of the cluster's extents.")
     private String segmentSize = "0";
 
-    /** For the shell. */
+    /** The values for shell completion. */
     static final class Tiers extends Candidates {
         Tiers() {
             super(List.of("CAPACITY", "PERFORMANCE"));
         }
     }
 
-    /** For the shell. */
+    /** The values for shell completion. */
     static final class Priorities extends Candidates {
         Priorities() {
             super(List.of("NORMAL", "PRIORITIZED"));
         }
     }
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public ClassOptions() {}
 
-    /** Thick or thin. */
+    /** The mutually exclusive options {@code --thick} and {@code --thin}. */
     static final class ProvisionChoice {
         @Option(names = "--thick", description = "The nominal size is guaranteed (default).")
         private boolean thick;
@@ -84,17 +84,17 @@ public final class ClassOptions {
         return one("--priority", priority, List.of(Priority.NORMAL, Priority.PRIORITIZED));
     }
 
-    /** Number of the space class. */
+    /** Returns the numeric code of the space class. */
     int number() {
         return SpaceClass.of(tier(), provision(), priority());
     }
 
-    /** 0: that of the cluster's extents. */
+    /** Returns the segment size, or 0 for the cluster's extent size. */
     long segmentBytes() {
         return Text.bytes(segmentSize);
     }
 
-    /** Refuses what is no size, and doubts one that was told without a unit. */
+    /** Rejects an invalid {@code --segment-size}, and warns if its unit seems to be missing. */
     void checkSize() {
         final long bytes;
         try {

@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** On behalf of which extent manager a command acts. A mixin. */
+/** A picocli mixin that selects the extent manager on whose behalf a command acts. */
 public final class EmOptions {
-    /** The extent manager that hands act for. */
+    /** The default extent manager ID for manual allocations. */
     static final int EM_DEFAULT = 1000;
 
     @Option(
@@ -27,17 +27,20 @@ public final class EmOptions {
                     "Space version. Default: the newest with open reservations, else the one after the last report.")
     private @Nullable Long version;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public EmOptions() {}
 
-    /** As whom a request is sent. */
+    /** The extent manager ID, incarnation and space version with which a request is sent. */
     record Sender(int em, long incarnation, long version) {}
 
-    /** Finds the extent manager, or makes it known. One that is known keeps its incarnation: nobody is fenced off. */
+    /**
+     * Returns the sender for the extent manager, registering it if necessary. An existing one keeps its incarnation, so
+     * that its running process is not fenced.
+     */
     Sender connect(final BlockingOperator operator) {
         final Optional<EmRow> known = find(operator);
         if (known.isEmpty()) {
-            // Raised at each start, as an incarnation must be; only the first start of this one ever asks.
+            // An incarnation must increase with each start, which the clock ensures. Only the first use gets here.
             final long incarnation = System.currentTimeMillis();
             final EmConnection connection = operator.connectEm(em, incarnation);
             connection.outcome().orThrow();
@@ -46,7 +49,7 @@ public final class EmOptions {
         return sender(operator, known.get());
     }
 
-    /** Finds the extent manager. */
+    /** Returns the sender for the extent manager, and throws if it is not registered. */
     Sender require(final BlockingOperator operator) {
         return sender(
                 operator,

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Gives back reserved space by hand, on behalf of an extent manager. */
+/** {@code stowage free}: manually releases reserved space on behalf of an extent manager. */
 @Command(
         name = "free",
         description = "Release reserved space on behalf of an extent manager, and print what remains.",
@@ -50,7 +50,7 @@ public final class Free extends ClientCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Free() {}
 
     @Override

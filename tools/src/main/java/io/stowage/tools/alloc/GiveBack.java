@@ -7,19 +7,20 @@ import io.stowage.client.space.SpaceClass;
 import java.util.Arrays;
 
 /**
- * How far a give-back came: it takes as many requests as there are segments, and the server may go in between.
+ * The result of releasing reserved segments. It can be partial, because many segments need several requests and the
+ * server may fail between them.
  *
- * @param segments that are free again.
- * @param position log position after the last of them, bytes; 0: nothing was given back.
- * @param failure  empty, or why the others are not.
+ * @param segments the number of segments released.
+ * @param position the log position after the last release, in bytes; 0 if nothing was released.
+ * @param failure why the remaining segments were not released; empty on success.
  */
 record GiveBack(int segments, long position, String failure) {
-    /** Nothing was to be given back. */
+    /** The result when there was nothing to release. */
     static final GiveBack NOTHING = new GiveBack(0, 0, "");
 
     private static final int SEGMENTS_PER_REQUEST = 16_384;
 
-    /** Gives all back, or as much as the server takes. */
+    /** Releases the segments in batches, stopping at the first failure. */
     static GiveBack of(final BlockingOperator operator, final long incarnation, final Locations locations) {
         final int[] chunks =
                 locations.chunks().stream().mapToInt(Integer::intValue).toArray();

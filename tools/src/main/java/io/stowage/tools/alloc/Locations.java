@@ -20,12 +20,12 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Segments that were reserved together.
+ * The locations of segments that were reserved together.
  *
- * @param em           that they are reserved for.
- * @param version      space version of their reservation.
- * @param segmentBytes nominal bytes of each.
- * @param chunks       ids, one a segment.
+ * @param em the extent manager that they are reserved for.
+ * @param version the space version of the reservation.
+ * @param segmentBytes the nominal size of each segment.
+ * @param chunks one chunk ID for each segment.
  */
 record Locations(
         int em,
@@ -35,10 +35,10 @@ record Locations(
         Priority priority,
         long segmentBytes,
         List<Integer> chunks) {
-    /** The most that one command reserves, so that what it prints can be held and read again. */
+    /** The most segments that one command reserves, so that its output fits in memory and can be read back. */
     static final int MAX_SEGMENTS = 4 << 20;
 
-    /** Each segment takes 11 characters at most. */
+    /** The maximum input length. A segment takes at most 11 characters. */
     private static final int MAX_CHARACTERS = 64 << 20;
 
     private static final int MAX_DEPTH = 8;
@@ -54,7 +54,7 @@ record Locations(
             .changeDefaultNullHandling(all -> JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
             .build();
 
-    /** What {@code alloc --json} prints, as far as it is needed to give the space back. */
+    /** The fields of the output of {@code alloc --json} that are needed to release the space. */
     private record Printed(
             int em,
             long version,
@@ -64,7 +64,7 @@ record Locations(
             long segmentBytes,
             List<List<Integer>> extents) {}
 
-    /** Reads what {@code alloc --json} printed. */
+    /** Reads the output of {@code alloc --json} from a file, or from standard input if the name is {@code -}. */
     static Locations read(final String name, final Reader standardInput) {
         try (Reader file =
                 name.equals("-") ? Reader.nullReader() : TextReader.of(Files.newInputStream(Path.of(name)))) {

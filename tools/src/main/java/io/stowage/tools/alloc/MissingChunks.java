@@ -17,18 +17,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Why too few chunks were found for an extent: what {@code explain} says, as far as the reply and the list of chunks tell it.
+ * Explains why placement found too few chunks for an extent. It approximates {@code stowage explain} from the reply and
+ * the chunk list.
  *
- * @param funnel        of the extent that did not fit: those before it in the request have taken their space by then.
- * @param nodesApart    whether each segment needs a node of its own.
- * @param hasExclusions whether the request rules chunks out.
+ * @param funnel how many chunks passed each placement filter for the refused extent, after the request's earlier
+ *     extents took their space.
+ * @param nodesApart whether each segment needs its own node.
+ * @param hasExclusions whether the request excludes chunks.
  */
 record MissingChunks(
         Fleet fleet, int pool, Tier tier, Funnel funnel, int segments, boolean nodesApart, boolean hasExclusions) {
     /**
-     * Clauses without a full stop.
+     * Returns the explanation as clauses without a final full stop.
      *
-     * @param withRoom what each segment needs, in words.
+     * @param withRoom a phrase that describes the free space that each segment needs.
      */
     String why(final String withRoom) {
         final List<String> clauses = new ArrayList<>();
@@ -48,7 +50,7 @@ record MissingChunks(
         return String.join("; ", clauses);
     }
 
-    /** What helps; a server of 0.2 tells no reason. */
+    /** Returns the suggested remedy. A version 0.2 server sends no reason, so it is then inferred from the funnel. */
     String remedy(final Reason reason) {
         final boolean isUntold = reason == Reason.NONE;
         final boolean isHeldBack = !heldBack().isEmpty();
@@ -71,7 +73,10 @@ record MissingChunks(
                         : "");
     }
 
-    /** The funnel counts chunks: their nodes are known where all that are usable have the room. */
+    /**
+     * Describes how many nodes or chunks have enough free space. The funnel counts only chunks, so the number of nodes
+     * is known only if all usable chunks have the space.
+     */
     private String have() {
         if (funnel.space() == 0 || (!nodesApart && funnel.space() < segments)) {
             return MissingWords.have(funnel.space());

@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says why an allocation by hand was refused, and what can be done about it.
+ * Explains why a manual allocation was refused, and suggests a remedy.
  *
- * @param pool  id; 0: the default pool.
- * @param count extents that were wanted in all.
+ * @param pool the pool ID, or 0 for the default pool.
+ * @param count the total number of extents requested.
  */
 record RefusalText(
         BlockingOperator operator,
@@ -39,10 +39,10 @@ record RefusalText(
         boolean isPartial,
         boolean hasExcluded) {
     /**
-     * One line.
+     * Returns the explanation as one line.
      *
-     * @param asked extents of the request that was refused.
-     * @param had   extents that were granted so far.
+     * @param asked the number of extents in the refused request.
+     * @param had the number of extents granted so far.
      */
     String why(final Outcome outcome, final AllocatedItem item, final int asked, final int had) {
         final String tellsMore = outcome.position() > 0
@@ -77,7 +77,7 @@ record RefusalText(
                     + allOrNone(item, had)
                     + tellsMore;
         }
-        // Where nothing is usable the result's name would mislead: it is not space that is missing.
+        // If no chunk is usable, the result code is omitted: it would wrongly suggest a lack of space.
         return (item.funnel().notIsolated() == 0 && outcome.reason() == Reason.NONE ? "" : item.result() + ": ")
                 + missing + "; "
                 + (passes ? ResultText.of(item.result(), item.reason(), 0, 0) : remedy + allOrNone(item, had))
@@ -110,7 +110,10 @@ record RefusalText(
                 : "";
     }
 
-    /** How many fit, of the usual kinds, with those that were granted before. */
+    /**
+     * Returns a suffix with the number of extents that fit, including those already granted. It is empty unless the
+     * request is for 2 or 3 replicas of the default size, without exclusions.
+     */
     private String fitting(final int had) {
         final int replicas = resiliency.replicas();
         if (spaceClass.segmentBytes() != 0 || hasExcluded || (replicas != 2 && replicas != 3)) {
@@ -125,7 +128,7 @@ record RefusalText(
                 .orElse("");
     }
 
-    /** Why a pool takes no more new data though it has room: clauses that go on after what is left. */
+    /** Returns clauses to append that explain why the pool's remaining free space is reserved for rebuilds. */
     private String headroom() {
         final int id = poolId();
         final List<LossRow> losses = operator.worstLosses();
@@ -144,7 +147,10 @@ record RefusalText(
         return loss == null || loss.isWhole() ? "" : "; " + loss.text(false);
     }
 
-    /** Chunks were counted where some lacked; what cannot be meant and what is kept for a rebuild has a reason of its own. */
+    /**
+     * Returns whether the refusal is due to too few eligible chunks. Invalid requests and rebuild headroom have their
+     * own reason codes instead.
+     */
     private static boolean isExplainedByFunnel(final ResultCode result, final Reason reason) {
         return reason == Reason.NONE
                 && (result == ResultCode.NO_SPACE || result == ResultCode.NO_DOMAIN || result == ResultCode.PARTIAL);

@@ -13,14 +13,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code alloc} has reserved so far.
+ * The extents that {@code alloc} has reserved so far.
  *
- * @param sender       on whose behalf.
- * @param tier         of the segments.
- * @param provision    of the segments.
- * @param priority     of the segments.
- * @param segmentBytes nominal bytes of each; 0: the server has not told yet.
- * @param extents      the chunks of each.
+ * @param sender the extent manager that they are reserved for.
+ * @param segmentBytes the nominal size of each segment; 0 until the server has reported it.
+ * @param extents the chunk IDs of each extent.
  */
 record Reserved(
         EmOptions.Sender sender,
@@ -39,13 +36,16 @@ record Reserved(
                 new ArrayList<>());
     }
 
-    /** With the extents of one more request. */
+    /** Appends the extents of another reply to the shared list, and returns a record with the reply's segment size. */
     Reserved and(final AllocatedItem item) {
         extents.addAll(item.locations());
         return new Reserved(sender, tier, provision, priority, item.segmentBytes(), extents);
     }
 
-    /** Less the first segments; an extent that has lost some of its own stands there with the others. */
+    /**
+     * Returns a copy without the first {@code segments} segments. An extent that loses only some of its segments keeps
+     * the rest.
+     */
     Reserved without(final int segments) {
         final List<List<Integer>> left = new ArrayList<>();
         int gone = segments;
@@ -73,7 +73,7 @@ record Reserved(
         return segmentBytes * extents.stream().mapToLong(List::size).sum();
     }
 
-    /** For programs: {@code free --from} reads it. */
+    /** Returns the JSON output, which {@code free --from} can read. */
     Map<String, @Nullable Object> asJson(final ResultCode result, final int asked, final @Nullable Funnel funnel) {
         final Map<String, @Nullable Object> json = Json.object(
                 "result", result,

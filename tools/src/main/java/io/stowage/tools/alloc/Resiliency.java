@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** How an extent survives the loss of chunks. A mixin. */
+/** A picocli mixin that selects an extent's redundancy: replicas or an erasure code. */
 public final class Resiliency {
     private static final Pattern CODE = Pattern.compile("(\\d{1,2})\\+(\\d{1,2})");
     private static final int REPLICAS_DEFAULT = 3;
@@ -21,10 +21,10 @@ public final class Resiliency {
     @ArgGroup
     private Choice choice = new Choice();
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Resiliency() {}
 
-    /** Replicas or an erasure code. */
+    /** The mutually exclusive options {@code --replicas} and {@code --ec}. */
     static final class Choice {
         @Option(
                 names = {"-r", "--replicas"},
@@ -37,18 +37,18 @@ public final class Resiliency {
     }
 
     /**
-     * What was told.
+     * The parsed redundancy scheme.
      *
-     * @param replicas 0: erasure coded.
-     * @param data     shards with data.
-     * @param parity   shards with parity.
+     * @param replicas the number of replicas, or 0 for an erasure code.
+     * @param data the number of data shards.
+     * @param parity the number of parity shards.
      */
     record Told(int replicas, int data, int parity) {
         int segments() {
             return replicas + data + parity;
         }
 
-        /** As in {@code 3 replicas} or {@code 4+2 shards}. */
+        /** Describes the scheme, as in {@code 3 replicas} or {@code 4+2 shards}. */
         String text() {
             return replicas > 0
                     ? replicas + (replicas == 1 ? " replica" : " replicas")

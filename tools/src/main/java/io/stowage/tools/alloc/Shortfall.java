@@ -3,15 +3,15 @@ package io.stowage.tools.alloc;
 import io.stowage.common.text.Text;
 
 /**
- * What became of an allocation that did not get all, in words.
+ * Builds the error message for an allocation that did not get all its extents.
  *
- * @param sender    on whose behalf.
- * @param fitted    extents that were granted.
- * @param isPartial whether these are kept.
- * @param givenBack how far they were given back.
- * @param left      extents that stay though they should not.
- * @param unknown   extents of a request that nobody has answered.
- * @param why       the others were refused.
+ * @param sender the extent manager that the allocation was for.
+ * @param fitted the number of extents granted.
+ * @param isPartial whether the granted extents are kept.
+ * @param givenBack the result of releasing them.
+ * @param left the number of extents that remain reserved because the release failed.
+ * @param unknown the number of extents in a request that got no reply.
+ * @param why the reason for the refusal.
  */
 record Shortfall(
         EmOptions.Sender sender,
@@ -22,7 +22,10 @@ record Shortfall(
         int left,
         int unknown,
         String why) {
-    /** One line without a full stop: what there is, why not more, and what to do about what may be left. */
+    /**
+     * Returns one line without a full stop: what was reserved, why the rest was refused, and how to free any leftover
+     * reservations.
+     */
     String text() {
         return outcome() + why + stays();
     }

@@ -1,4 +1,6 @@
-/** Allocating and giving back by hand, on behalf of an extent manager. */
+/**
+ * {@code stowage alloc} and {@code stowage free}: manually reserve and release space on behalf of an extent manager.
+ */
 @NullMarked
 package io.stowage.tools.alloc;
 

@@ -19,7 +19,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** What chunks and extent managers can do, and which of that all must be able to do. */
+/**
+ * {@code stowage capability}: shows the optional features that chunks and extent managers support, and controls when
+ * they are enabled and so become mandatory.
+ */
 @Command(
         name = "capability",
         description = "Capabilities of chunks and extent managers: list, hold, release.",
@@ -29,10 +32,10 @@ import picocli.CommandLine.TypeConversionException;
             CapabilityCommand.Release.class
         })
 public final class CapabilityCommand extends Group {
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public CapabilityCommand() {}
 
-    /** One capability of either kind of daemon. */
+    /** The state of one capability of chunks or of extent managers. */
     private record Row(int number, String of, String state, int having, List<Integer> lacking) {
         private static final int NAMED = 8;
 
@@ -42,7 +45,7 @@ public final class CapabilityCommand extends Group {
         }
     }
 
-    /** All capabilities that anybody has. */
+    /** Lists every capability that is enabled, held, or supported by some client. */
     @Command(
             name = "list",
             description = "List all capabilities: whether they are enabled or held, and who lacks them.")
@@ -106,7 +109,7 @@ public final class CapabilityCommand extends Group {
         }
     }
 
-    /** Changes what is held back. */
+    /** The base of the commands that hold or release a capability. */
     abstract static class Change extends ActionCommand {
         @Parameters(
                 paramLabel = "CAPABILITY",
@@ -126,7 +129,7 @@ public final class CapabilityCommand extends Group {
         }
     }
 
-    /** Keeps one from being enabled. */
+    /** Prevents a capability from being enabled. */
     @Command(name = "hold", description = "Prevent a capability from being enabled, even when all clients support it.")
     static final class Hold extends Change {
         @Override
@@ -135,7 +138,7 @@ public final class CapabilityCommand extends Group {
         }
     }
 
-    /** Lets one be enabled. */
+    /** Allows a held capability to be enabled. */
     @Command(name = "release", description = "Allow a capability to be enabled as soon as all clients support it.")
     static final class Release extends Change {
         @Override
@@ -147,7 +150,7 @@ public final class CapabilityCommand extends Group {
         }
     }
 
-    /** A number from 0 to 63, or the bits themselves. */
+    /** Parses a capability number from 0 to 63, or a hexadecimal mask, into a bit mask. */
     static final class Bits implements ITypeConverter<Long> {
         @Override
         public Long convert(final String text) {

@@ -1,4 +1,4 @@
-/** {@code stowage capability}. */
+/** {@code stowage capability}: lists, holds and releases the capabilities of chunks and extent managers. */
 @NullMarked
 package io.stowage.tools.capability;
 

@@ -41,12 +41,15 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Signs server and client certificates: a CA of the cluster's own, or an existing one whose key is at hand. */
+/**
+ * A CA that signs server and client certificates. It is either created for the cluster, or loaded from an existing
+ * certificate and key.
+ */
 public final class CertificateAuthority {
-    /** Validity of a certificate unless another is asked for. */
+    /** The default validity of a certificate. */
     public static final int DEFAULT_DAYS = 730;
 
-    /** The CA certificate, in the CA's directory and in that of each server and client. */
+    /** The file name of the CA certificate, in the CA's directory and in that of each server and client. */
     public static final String CERTIFICATE = "ca.crt";
 
     static final String DIRECTORY = "ca";
@@ -54,7 +57,7 @@ public final class CertificateAuthority {
     private static final String KEY = "ca.key";
     private static final Duration OWN_VALIDITY = Duration.ofDays(20 * 365);
 
-    /** A machine whose clock is behind accepts a new certificate too. */
+    /** Certificates are backdated by this much, so that a machine with a slow clock accepts them. */
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
     private static final int SERIAL_BITS = 127;
@@ -106,7 +109,7 @@ public final class CertificateAuthority {
         return Files.exists(keyIn(root)) ? read(root.resolve(DIRECTORY).resolve(CERTIFICATE), keyIn(root)) : null;
     }
 
-    /** Where {@link #save} writes the private key. */
+    /** Returns the path to which {@link #save} writes the private key. */
     public static Path keyIn(final Path root) {
         return root.resolve(DIRECTORY).resolve(KEY);
     }
@@ -175,7 +178,7 @@ public final class CertificateAuthority {
         });
     }
 
-    /** Adds the extensions that tell a server certificate from a client certificate. */
+    /** Adds the extensions that distinguish a server certificate from a client certificate. */
     private interface Purpose {
         void addTo(X509v3CertificateBuilder builder) throws IOException, GeneralSecurityException;
     }

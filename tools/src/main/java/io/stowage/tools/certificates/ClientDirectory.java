@@ -16,20 +16,20 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 
 /**
- * The files that a machine of one role needs to connect over TLS. It can be used as {@code --dir}.
+ * The directory with the files that a client of one role needs to connect over TLS. It can be passed as {@code --dir}.
  *
- * @param root the directory that holds those of the servers and the CA too.
+ * @param root the top-level directory, which also holds the files of the servers and the CA.
  */
 public record ClientDirectory(Path root, MachineSecrets role) {
     static final String CERTIFICATE = "client.crt";
     static final String KEY = "client.key";
 
-    /** The directory that holds those of all roles. */
+    /** Returns the directory that contains the client directories of all roles. */
     public static Path parent(final Path root) {
         return root.resolve("clients");
     }
 
-    /** Where it is, whether it exists or not. */
+    /** Returns the directory's path, which need not exist. */
     public Path path() {
         return parent(root).resolve(role.machine());
     }

@@ -20,8 +20,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the TLS files of old servers into the directories that a restore or a conversion creates. A server gets its old certificate, another that names its
- * host, or a new one if the cluster's CA is found. Files outside the data directory stay where the configuration names them.
+ * Copies the TLS files of old servers into the directories created by a restore or a conversion to a cluster. A server
+ * gets its old certificate, another one that names its host, or a new one if the cluster's CA is found. Files outside
+ * the data directory are not copied, and keep their configured paths.
  */
 public final class OldCertificates {
     private static final List<Key> SERVER_PAIR = List.of(Key.TLS_CERTIFICATE, Key.TLS_KEY);
@@ -32,9 +33,10 @@ public final class OldCertificates {
     private final List<Path> directories;
 
     /**
-     * Searches some directories. For a directory named {@code member-N}, its parent and the other members there are searched too.
+     * Sets the directories to search for TLS files. For a directory named {@code member-N}, its parent and the other
+     * members there are searched too.
      *
-     * @param settings of the old server, or of one old member.
+     * @param settings the settings of the old server, or of one old member.
      */
     public OldCertificates(final Settings settings, final List<Path> places) {
         this.settings = settings;
@@ -48,7 +50,7 @@ public final class OldCertificates {
                 .toList();
     }
 
-    /** The TLS files that a directory's configuration names, and that do not exist. */
+    /** Returns the TLS files that a directory's configuration names but that do not exist. */
     public static List<Path> missingIn(final Path directory) {
         final Settings own = Settings.ofFile(directory.resolve(Settings.FILE));
         return own.string(Key.TLS_ENDPOINT).isBlank()
@@ -63,9 +65,9 @@ public final class OldCertificates {
     }
 
     /**
-     * Fills the directory of a new server.
+     * Copies or issues the TLS files for a new server's directory.
      *
-     * @param member null for a standalone server.
+     * @param member the new member, or null for a standalone server.
      */
     public void copyToServer(final Path target, final MemberEndpoints.@Nullable Member member) {
         if (!settings.string(Key.TLS_ENDPOINT).isBlank()
@@ -84,7 +86,7 @@ public final class OldCertificates {
     /**
      * Copies the CA and the client directories, so that the new directory can replace the one that {@code init} wrote.
      *
-     * @param connect the clients' new {@code client.connect}; empty: it stays.
+     * @param connect the clients' new {@code client.connect}, or empty to keep the old value.
      */
     public void copyShared(final Path target, final String connect, final Secrets secrets) {
         authority().ifPresent(authority -> authority.save(target));
@@ -148,7 +150,10 @@ public final class OldCertificates {
                 .getFirst();
     }
 
-    /** Clients may know a member by other names than the members do, so its own certificate is kept whatever it names. */
+    /**
+     * Returns whether a directory belonged to a member with the same ID and host. Its certificate is then kept
+     * regardless of the names in it, because clients may use other names than the members do.
+     */
     private boolean wasOf(final Path directory, final MemberEndpoints.Member member) {
         final String old = settings.string(Key.CLUSTER_MEMBERS);
         return !old.isEmpty()
@@ -158,7 +163,10 @@ public final class OldCertificates {
                                 each -> each.id() == member.id() && each.host().equalsIgnoreCase(member.host()));
     }
 
-    /** Not a CA that the servers have stopped using: their clients would not trust it. */
+    /**
+     * Returns the CA that issued the servers' current certificates, if it is found. Clients would not trust a CA that
+     * the servers no longer use.
+     */
     private Optional<CertificateAuthority> authority() {
         return directories.stream()
                 .map(CertificateAuthority::in)

@@ -42,7 +42,7 @@ public final class PemFiles {
 
     /** Reads the private key of the first certificate in a file. */
     static PrivateKey key(final Path file, final Path certificate) {
-        // This names what is wrong with the pair: a passphrase, a damaged file, another certificate's key.
+        // Called for its error messages: an encrypted key, a damaged file, or the key of another certificate.
         final var _ = new TlsFiles(null, certificate, file).read();
         try (PEMParser parser = new PEMParser(new StringReader(TextReader.read(file)))) {
             for (Object next = parser.readObject(); next != null; next = parser.readObject()) {
@@ -88,7 +88,7 @@ public final class PemFiles {
                 && (name.equalsIgnoreCase(host) || name.equalsIgnoreCase(host.replaceFirst("^[^.]+\\.", "*.")));
     }
 
-    /** Replaces the file atomically. */
+    /** Writes certificates in PEM format, replacing the file atomically. */
     static void writeCertificates(final Path file, final List<X509Certificate> certificates) {
         try {
             final StringBuilder text = new StringBuilder();

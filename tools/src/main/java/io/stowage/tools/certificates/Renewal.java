@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The renewal of the server and client certificates in and below a directory.
+ * The result of renewing the server and client certificates in and below a directory.
  *
  * @param renewed the new expiry of each replaced file.
- * @param foreign certificates of another CA, which were left unchanged.
+ * @param foreign the certificates of another CA, which were left unchanged.
  */
 public record Renewal(Map<Path, Instant> renewed, List<Path> foreign) {
     /**
-     * Renews all that a CA has issued.
+     * Renews all certificates under {@code root} that the CA issued.
      *
-     * @param given null: the CA below the directory.
+     * @param given the CA, or null to use the one stored under {@code root}.
      */
     public static Renewal run(final Path root, final @Nullable CertificateAuthority given, final int days) {
         final CertificateAuthority authority = given == null ? CertificateAuthority.in(root) : given;

@@ -25,10 +25,10 @@ import org.bouncycastle.util.IPAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS settings and files of new servers and their clients.
+ * Creates the TLS settings and files of new servers and their clients.
  *
- * <p>Client certificates are issued only by a CA of the cluster's own. With an existing CA clients use their secrets, because every certificate of a trusted
- * CA with a matching OU would grant a role.
+ * <p>Client certificates are issued only by a CA created for the cluster. With an existing CA, clients authenticate
+ * with their secrets instead, because any certificate of that CA with a matching OU would grant a role.
  */
 public final class TlsSetup {
     private static final String LOCALHOST = "localhost";
@@ -57,12 +57,12 @@ public final class TlsSetup {
     }
 
     /**
-     * Checks the input, and writes nothing.
+     * Validates the input and creates the setup, without writing any file.
      *
-     * @param endpoints     where clients reach each server.
-     * @param otherNames    that every server certificate includes too.
-     * @param caCertificate of an existing CA; null: a CA is created.
-     * @param caKey         of the existing CA; null: the operator supplies the server certificates.
+     * @param endpoints the address at which clients reach each server.
+     * @param otherNames additional names for every server certificate.
+     * @param caCertificate the certificate of an existing CA, or null to create a CA.
+     * @param caKey the key of the existing CA, or null if the operator supplies the server certificates.
      */
     public static TlsSetup of(
             final UUID cluster,
@@ -86,7 +86,10 @@ public final class TlsSetup {
                 days);
     }
 
-    /** The TLS port of each member is one below its base port, as 5709 is below 5710: followers rely on a common offset when they redirect. */
+    /**
+     * Returns a member's TLS endpoint, one port below its base port (5709 for 5710). Followers rely on this common
+     * offset when they redirect clients.
+     */
     public static TlsEndpoint endpointOf(final MemberEndpoints.Member member) {
         if (member.port() == 1) {
             throw new ToolException("member " + member.id() + " has port 1, which leaves no TLS port below it");
@@ -95,12 +98,15 @@ public final class TlsSetup {
                 member.host() + ':' + (member.port() + Protocol.DEFAULT_TLS_PORT - MemberEndpoints.DEFAULT_PORT));
     }
 
-    /** The value of {@code client.connect} for these listeners. */
+    /** Returns the value of {@code client.connect} for these listeners. */
     public static String connect(final List<TlsEndpoint> endpoints) {
         return endpoints.stream().map(TlsEndpoint::toString).collect(Collectors.joining(",", "tls:", ""));
     }
 
-    /** The settings of one server. Commands and an agent that use its directory connect over TLS too. */
+    /**
+     * Returns the TLS settings of one server. They make commands and an agent that use its directory connect over TLS
+     * too.
+     */
     public Map<Key, String> settings(final TlsEndpoint endpoint) {
         final Map<Key, String> values = new EnumMap<>(Key.class);
         values.put(
@@ -148,7 +154,10 @@ public final class TlsSetup {
         }
     }
 
-    /** What may be written directly in a directory, to check beforehand that nothing is replaced. */
+    /**
+     * Returns the paths that the setup may create directly in {@code root}, so that the caller can first check that
+     * none exists.
+     */
     public static List<Path> targets(final Path root, final boolean isOfServer) {
         final List<Path> targets =
                 new ArrayList<>(List.of(root.resolve(CertificateAuthority.DIRECTORY), ClientDirectory.parent(root)));
@@ -159,7 +168,7 @@ public final class TlsSetup {
         return targets;
     }
 
-    /** Whether the CA was created for this cluster. */
+    /** Returns whether the CA was created for this cluster. */
     public boolean isOwn() {
         return isOwn;
     }
@@ -171,7 +180,7 @@ public final class TlsSetup {
         return names;
     }
 
-    /** A host as a certificate names it. */
+    /** Validates a host and returns it in the form used in certificates, without IPv6 brackets or scope. */
     static String name(final String host) {
         final String bare = host.strip().replaceAll("^\\[|(%[^]]*)?]?$", "");
         if (!IPAddress.isValid(bare) && !HOST_NAME.matcher(bare).matches()) {

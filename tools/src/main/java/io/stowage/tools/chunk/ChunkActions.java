@@ -25,11 +25,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Changing chunks. */
+/** The {@code stowage chunk} subcommands that change a chunk. */
 final class ChunkActions {
     private ChunkActions() {}
 
-    /** A command on one chunk. */
+    /** The base of the commands that act on one chunk. */
     abstract static class OneChunk extends ActionCommand {
         @Parameters(index = "0", paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT.")
         private Named named = Named.NONE;
@@ -48,15 +48,15 @@ final class ChunkActions {
             return chunk;
         }
 
-        /** Before anything is asked or done; scripts go on. */
+        /** Prints warnings to standard error without stopping the command. Call it before any prompt or change. */
         final void warnOf(final List<String> warnings) {
             warnings.forEach(warning -> terminal().error("warning: " + warning));
         }
 
         /**
-         * Empties the chunk and forgets it.
+         * Drains and unregisters the chunk, and returns the exit code.
          *
-         * @param next what follows for its node, once that is done.
+         * @param next supplies advice to append to the success message.
          */
         final int drain(
                 final BlockingOperator operator,
@@ -72,7 +72,7 @@ final class ChunkActions {
                 return drain.preview(this);
             }
             drain.run(verb + ' ' + subject + '?', confirmation, options, false);
-            // Read anew: the wait may have been long.
+            // Query the cluster again, because the drain may have taken a long time.
             final String done =
                     subject + " is removed: its disk may be pulled now" + next.apply(Fleet.of(operator), row);
             return tell(
@@ -81,13 +81,13 @@ final class ChunkActions {
                     drain.json("chunk", chunk));
         }
 
-        /** For questions. */
+        /** Returns the chunk's name for confirmation prompts. */
         final String label() {
             return "chunk " + named.with(chunk);
         }
     }
 
-    /** Makes a chunk known. */
+    /** Registers a chunk and its node. */
     @Command(name = "register", description = "Register a chunk and its node. Idempotent.")
     static final class Register extends ActionCommand {
         @Parameters(paramLabel = "IP:PORT", description = "Data IP of its node, and its port there.")
@@ -159,7 +159,7 @@ final class ChunkActions {
         }
     }
 
-    /** Makes way for a new disk. */
+    /** Drains and unregisters a chunk, so that its disk can be replaced. */
     @Command(
             name = "replace",
             description =
@@ -176,7 +176,10 @@ final class ChunkActions {
             return drain(operator, "Replace", confirmation, options, Replace::successor);
         }
 
-        /** The server does not know which disk stands in whose place: if one does, it is likely the node's newest. */
+        /**
+         * Returns advice about the replacement disk. The server does not track replacements, so the node's newest chunk
+         * is named as a candidate.
+         */
         private static String successor(final Fleet fleet, final ChunkRow old) {
             final String running = fleet.chunks().stream()
                     .filter(chunk -> chunk.node() == old.node()
@@ -193,7 +196,7 @@ final class ChunkActions {
         }
     }
 
-    /** Starts an evacuation. */
+    /** Starts draining a chunk for removal, and optionally waits and unregisters it. */
     @Command(name = "remove", description = "Start removing a chunk: it receives no new segments and is drained.")
     static final class Remove extends OneChunk {
         @Mixin
@@ -217,7 +220,7 @@ final class ChunkActions {
             if (waits || dryRun) {
                 return drain(operator, "Remove", confirmation, DrainOptions.waiting(force, dryRun), (_, _) -> "");
             }
-            // Scripts rely on this to start whatever speaks against it.
+            // Scripts rely on the removal starting even if there are obstacles, so these are only warnings.
             final Fleet fleet = Fleet.of(operator);
             final Drain drain =
                     new Drain(operator, terminal(), fleet, List.of(FleetSearch.chunk(fleet, chunk())), true);
@@ -232,7 +235,7 @@ final class ChunkActions {
         }
     }
 
-    /** Back to use. */
+    /** Cancels a chunk's removal and returns it to service. */
     @Command(name = "cancel-removal", description = "Cancel the removal of a chunk and return it to service.")
     static final class CancelRemoval extends OneChunk {
         @Override
@@ -245,7 +248,7 @@ final class ChunkActions {
         }
     }
 
-    /** Forgets an empty chunk. */
+    /** Unregisters a chunk that has been drained. */
     @Command(name = "complete-removal", description = "Unregister a chunk that is being removed and is empty.")
     static final class CompleteRemoval extends OneChunk {
         @Option(names = "--remove-node", description = "Also unregister its node, if this was its last chunk.")
@@ -267,7 +270,7 @@ final class ChunkActions {
         }
     }
 
-    /** Sub-health by hand. */
+    /** Manually sets or clears a chunk's {@code SUBHEALTH} isolation. */
     @Command(name = "isolate", description = "Exclude a chunk from placement, or end its isolation.")
     static final class Isolate extends OneChunk {
         @Parameters(
@@ -295,7 +298,7 @@ final class ChunkActions {
         }
     }
 
-    /** Lost by hand. */
+    /** Manually declares an unresponsive chunk lost. */
     @Command(name = "declare-lost", description = "Declare an unresponsive chunk lost: its segments count as missing.")
     static final class DeclareLost extends OneChunk {
         @Mixin

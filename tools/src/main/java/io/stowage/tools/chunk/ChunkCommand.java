@@ -4,7 +4,7 @@ import io.stowage.tools.cli.Group;
 import io.stowage.tools.drain.DrainCommands;
 import picocli.CommandLine.Command;
 
-/** Chunks: the storage daemons. */
+/** {@code stowage chunk}: the commands that list and change chunks. */
 @Command(
         name = "chunk",
         description =
@@ -25,6 +25,6 @@ import picocli.CommandLine.Command;
             ChunkActions.DeclareLost.class
         })
 public final class ChunkCommand extends Group {
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public ChunkCommand() {}
 }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Looking at chunks. */
+/** The read-only subcommands of {@code stowage chunk}. */
 public final class ChunkLists {
     private static final String NONE =
             "no chunks yet; start 'stowage agent' on the storage nodes, or 'stowage up' here";
@@ -67,7 +67,7 @@ public final class ChunkLists {
             columns.add(Column.word("TAKEN FOR LOST", row -> lost(silent.get(row.chunk()), nowMs)));
         }
         columns.addAll(PlaceColumns.domains(fleet, ChunkRow::node));
-        // The server has them in the order in which they came back.
+        // The server lists chunks in the order in which they registered, which need not be that of their IDs.
         final List<ChunkRow> byId =
                 rows.stream().sorted(Comparator.comparingInt(ChunkRow::chunk)).toList();
         return new Listing<>(byId, row -> json(row, silent.get(row.chunk()), fleet, loads), columns, NONE);
@@ -83,7 +83,10 @@ public final class ChunkLists {
         return json;
     }
 
-    /** When, and what else would have to happen first. */
+    /**
+     * Describes when an unresponsive chunk will be declared lost, and what delays that. Returns an empty string for
+     * other chunks.
+     */
     private static String lost(final @Nullable SilentChunk silent, final long nowMs) {
         if (silent == null || silent.hold() == SilenceHold.NULL_VAL) {
             return "";
@@ -124,7 +127,7 @@ public final class ChunkLists {
         return new Listing<>(rows, Rows::space, columns, "no space known yet: no chunk has sent a keepalive");
     }
 
-    /** All chunks. */
+    /** Lists all chunks, with a total. */
     @Command(
             name = "list",
             description =
@@ -144,7 +147,7 @@ public final class ChunkLists {
         }
     }
 
-    /** Space by term. */
+    /** Shows the space of each chunk and tier, broken down by accounting category. */
     @Command(name = "space", description = "Show the space breakdown of all chunks, or of one.")
     static final class Space extends TableCommand {
         @Parameters(arity = "0..1", paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT; all if left out.")
@@ -156,7 +159,7 @@ public final class ChunkLists {
         }
     }
 
-    /** One chunk: state, space and what its removal would take. */
+    /** Shows one chunk's state, space, load and disk health, and the cost of removing it. */
     @Command(name = "show", description = "Show one chunk: state, space breakdown, and the cost of removing it.")
     static final class Show extends ListCommand {
         @Parameters(paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT.")
@@ -185,7 +188,7 @@ public final class ChunkLists {
         }
     }
 
-    /** Whom a node probes, and what came of it. */
+    /** Lists the peers that a chunk's node probes, with the state of each network path. */
     @Command(name = "peers", description = "Show the nodes that a chunk's node probes, and which paths are degraded.")
     static final class Peers extends TableCommand {
         @Parameters(paramLabel = "CHUNK", description = "Chunk: its id, or HOST:PORT.")

@@ -12,30 +12,33 @@ import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/** How many segments chunks hold, and how evenly they are filled. */
+/** Computes the segment counts of chunks, and how far each chunk's fill is from its pool's mean. */
 public final class ChunkLoads {
     private static final double PPM = 1e6;
 
     private final Map<Integer, Long> segments;
     private final Map<Integer, Usage> pools;
 
-    /** The mean is that of all chunks, whichever are shown. */
+    /** Computes the pool means from {@code all}, which must include the chunks that a filter hides. */
     public ChunkLoads(final List<ChunkRow> all, final List<SpaceRow> space) {
         segments = space.stream().collect(Collectors.toMap(SpaceRow::chunk, SpaceRow::segments, Long::sum));
         pools = Usage.by(all.stream().filter(ChunkLoads::counts).toList(), ChunkRow::pool);
     }
 
-    /** What is lost or leaving says nothing of how evenly data is placed. */
+    /** Returns whether a chunk counts towards its pool's mean. Lost and draining chunks would distort it. */
     private static boolean counts(final ChunkRow chunk) {
         return chunk.capacityBytes() > 0 && chunk.health() != Health.LOST && chunk.adminState() == AdminState.IN_USE;
     }
 
-    /** Of both tiers, as the extent managers have reported them. */
+    /** Returns a chunk's segments in both tiers, as reported by the extent managers. */
     long segments(final ChunkRow chunk) {
         return segments.getOrDefault(chunk.chunk(), 0L);
     }
 
-    /** How much fuller its capacity tier is than that of its pool's chunks together; empty for one that does not count. */
+    /**
+     * Returns the fill of a chunk's capacity tier minus its pool's mean fill. The result is empty for a chunk that is
+     * lost, draining or without capacity.
+     */
     OptionalLong fromMeanPpm(final ChunkRow chunk) {
         final Usage pool = pools.get(chunk.pool());
         if (pool == null || !counts(chunk)) {
@@ -45,7 +48,10 @@ public final class ChunkLoads {
                 - PPM * pool.capacityAllocated() / pool.capacityBytes()));
     }
 
-    /** As in {@code 3 chunks, 12 segments, 3 GiB allocated of 3 TiB raw}. What lost chunks held is not there, as in every figure of a fill. */
+    /**
+     * Returns a total such as {@code 3 chunks, 12 segments, 3 GiB allocated of 3 TiB raw}. As in all fill figures, data
+     * on lost chunks is not counted as allocated.
+     */
     public String total(final List<ChunkRow> chunks) {
         final Map<Boolean, List<ChunkRow>> byLoss =
                 chunks.stream().collect(Collectors.partitioningBy(chunk -> chunk.health() == Health.LOST));

@@ -12,7 +12,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The health of some chunks' disks, at the end of a page. Chunks that tell nothing of theirs are left out. */
+/** The disk health section at the end of a command's output. Chunks that report no disk health are omitted. */
 public record DiskLines(List<DiskRow> disks, Fleet fleet) {
     public static DiskLines of(final BlockingOperator operator, final Fleet fleet, final IntPredicate isShown) {
         return new DiskLines(
@@ -22,7 +22,7 @@ public record DiskLines(List<DiskRow> disks, Fleet fleet) {
                 fleet);
     }
 
-    /** Begins with an empty line; empty where nothing is told. */
+    /** Returns the section, starting with a blank line, or an empty string if no disk health was reported. */
     public String text() {
         return disks.isEmpty() ? "" : disks.stream().map(this::text).collect(Collectors.joining("\n", "\n\n", ""));
     }

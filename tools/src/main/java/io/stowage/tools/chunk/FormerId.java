@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Registers a chunk under the id that it had, or changes nothing. */
+/** Registers a chunk under its previous ID. If the server cannot assign that ID, the registration is undone. */
 final class FormerId {
     private final BlockingOperator operator;
     private final int id;
@@ -31,7 +31,7 @@ final class FormerId {
                 .orElse(null);
     }
 
-    /** The chunk that had the address before; 0: none. */
+    /** Returns the ID of another chunk that had the address before, or 0 if there was none. */
     int displaced() {
         return other == null ? 0 : other.chunk();
     }
@@ -49,7 +49,7 @@ final class FormerId {
             throw new ToolException("that is the address of chunk " + created.id()
                     + ", and nothing was changed; remove that chunk first, or choose a free port");
         }
-        // Older rules do not refuse an id that they cannot give: they give another one.
+        // Older feature levels assign a different ID instead of refusing the requested one.
         takeBack(created.id(), nodes);
         throw new ToolException("nothing was registered: below feature level " + RulesLevel.V0_3 + " "
                 + (isKnown(id)
@@ -62,7 +62,10 @@ final class FormerId {
         return chunks.stream().anyMatch(row -> row.chunk() == chunk);
     }
 
-    /** A slip of the hand must not take the address from a chunk whose data is read there. */
+    /**
+     * Throws if the chunk holds or has reserved data, so that a typing error cannot take the address of a chunk that is
+     * in use.
+     */
     private void requireEmpty(final int chunk) {
         final Removal held = Removal.of(operator, chunk);
         if (held.segments() > 0 || held.pendingBytes() > 0) {

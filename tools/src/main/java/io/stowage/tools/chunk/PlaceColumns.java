@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
-/** Columns that tell where something stands, alike in all lists. */
+/** The location columns (node, pool, zone, rack and brick) that several listings share. */
 public final class PlaceColumns {
     private PlaceColumns() {}
 
-    /** The node by its name; people may call it by id and address too. */
+    /** Returns the column of node names. Filters also match the node's ID and address. */
     public static <T> Column<T> node(final Fleet fleet, final ToIntFunction<T> node) {
         return Column.<T>word("NODE", row -> fleet.nodeName(node.applyAsInt(row)))
                 .or(row -> {
@@ -20,13 +20,13 @@ public final class PlaceColumns {
                 });
     }
 
-    /** The pool by its name; people may call it by id too. */
+    /** Returns the column of pool names. Filters also match the pool's ID. */
     public static <T> Column<T> pool(final Fleet fleet, final ToIntFunction<T> pool) {
         return Column.<T>word("POOL", row -> fleet.poolName(pool.applyAsInt(row)))
                 .or(row -> List.of(Integer.toString(pool.applyAsInt(row))));
     }
 
-    /** Zone, rack and brick, where a screen has room for them. */
+    /** Returns the zone, rack and brick columns, which are the first to be dropped on a narrow screen. */
     public static <T> List<Column<T>> domains(final Fleet fleet, final ToIntFunction<T> node) {
         return List.of(
                 domain("ZONE", fleet, node, NodeRow::zone).minor(8),

@@ -15,12 +15,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the removal of a chunk would take, from what the server shows of all chunks now.
+ * The cost of removing a chunk, computed from the server's current space figures.
  *
- * @param segments      that lie there.
- * @param bytes         nominal, of these.
- * @param pendingBytes  reserved there and not yet reported.
- * @param freeElsewhere free bytes on healthy chunks of the pool.
+ * @param segments the number of segments on the chunk.
+ * @param bytes the nominal size of these segments.
+ * @param pendingBytes the space that is reserved on the chunk but not yet reported.
+ * @param freeElsewhere the free bytes on the pool's other healthy chunks.
  */
 record Removal(long segments, long bytes, long pendingBytes, long freeElsewhere) {
     static Removal of(final BlockingOperator operator, final int chunk) {

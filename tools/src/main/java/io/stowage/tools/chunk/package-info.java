@@ -1,4 +1,4 @@
-/** {@code stowage chunk}. */
+/** {@code stowage chunk}: lists, registers, drains and removes chunks. */
 @NullMarked
 package io.stowage.tools.chunk;
 

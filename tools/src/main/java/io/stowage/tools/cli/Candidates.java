@@ -3,11 +3,11 @@ package io.stowage.tools.cli;
 import java.util.Iterator;
 import java.util.List;
 
-/** What the shell may complete, where all of it is known: the words of options and parameters that are no enumerations. */
+/** A fixed list of shell completion values for an option or parameter whose type is not an enum. */
 public abstract class Candidates implements Iterable<String> {
     private final List<String> words;
 
-    /** Keeps the words. */
+    /** Creates the list from a copy of {@code words}. */
     protected Candidates(final List<String> words) {
         this.words = List.copyOf(words);
     }
@@ -17,15 +17,15 @@ public abstract class Candidates implements Iterable<String> {
         return words.iterator();
     }
 
-    /** Something that can be switched. */
+    /** Completes {@code on} and {@code off}. */
     public static final class Switch extends Candidates {
-        /** Made by picocli. */
+        /** Instantiated by picocli. */
         public Switch() {
             super(List.of("on", "off"));
         }
     }
 
-    /** Columns that most lists have; each list knows its own. */
+    /** Completes the column names that most listings have. */
     static final class Columns extends Candidates {
         Columns() {
             super(List.of(
@@ -46,7 +46,7 @@ public abstract class Candidates implements Iterable<String> {
         }
     }
 
-    /** Words of the column STATE. */
+    /** Completes the values of the STATE column. */
     static final class States extends Candidates {
         States() {
             super(List.of(

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A column of a listing.
  *
- * @param title    heading; by it people sort and filter.
- * @param isFigure whether it is aligned to the right.
- * @param quantity how people write its values; null: words.
- * @param value    what a row has there, to be compared.
- * @param text     what a row shows there.
- * @param names    what else a row's value may be called.
- * @param rank     0: always shown; of the others the highest is left out first where a screen is too narrow.
- * @param <T>      kind of the rows.
+ * @param title the heading, which is also the column's name for sorting and filtering.
+ * @param isFigure whether the column is right-aligned.
+ * @param quantity how filter values are parsed, or null for text.
+ * @param value returns a row's value for comparisons.
+ * @param text returns a row's displayed value.
+ * @param names returns alternative names that a filter also matches.
+ * @param rank 0 if the column is always shown; otherwise, the highest rank is dropped first on a narrow screen.
+ * @param <T> the row type.
  */
 public record Column<T>(
         String title,
@@ -32,27 +32,27 @@ public record Column<T>(
         int rank) {
     private static final double PPM = 1e6;
 
-    /** A column of words. */
+    /** Creates a left-aligned text column. */
     public static <T> Column<T> word(final String title, final Function<T, Object> text) {
         return new Column<>(title, false, null, text, text, row -> List.of(), 0);
     }
 
-    /** A column of figures, or of texts that look like them. */
+    /** Creates a right-aligned column of numbers or formatted numbers. */
     public static <T> Column<T> figure(final String title, final Function<T, Object> text) {
         return new Column<>(title, true, null, text, text, row -> List.of(), 0);
     }
 
-    /** A column of counts. */
+    /** Creates a column of counts. */
     public static <T> Column<T> count(final String title, final ToLongFunction<T> count) {
         return amount(title, Quantity.COUNT, count, row -> Text.count(count.applyAsLong(row)));
     }
 
-    /** A column of sizes. */
+    /** Creates a column of sizes in bytes. */
     public static <T> Column<T> size(final String title, final ToLongFunction<T> bytes) {
         return amount(title, Quantity.SIZE, bytes, row -> Text.bytes(bytes.applyAsLong(row)));
     }
 
-    /** A column of shares. */
+    /** Creates a column that shows {@code part} as a percentage of {@code whole}. */
     public static <T> Column<T> share(final String title, final ToLongFunction<T> part, final ToLongFunction<T> whole) {
         return amount(
                 title,
@@ -63,7 +63,7 @@ public record Column<T>(
                 row -> Text.percent(part.applyAsLong(row), whole.applyAsLong(row)));
     }
 
-    /** A column of differences between shares, in ppm; a row without one sorts first. */
+    /** Creates a column that shows a difference in ppm as a signed percentage. Rows without a value sort first. */
     public static <T> Column<T> difference(final String title, final Function<T, OptionalLong> ppm) {
         return amount(title, Quantity.SHARE, row -> ppm.apply(row).orElse(Long.MIN_VALUE), row -> {
             final OptionalLong value = ppm.apply(row);
@@ -74,10 +74,10 @@ public record Column<T>(
     }
 
     /**
-     * A column that tells how long ago something was.
+     * Creates a column that shows how long ago an event was.
      *
-     * @param thenMs of a row, milliseconds since 1970; 0: never.
-     * @param nowMs  milliseconds since 1970.
+     * @param thenMs returns a row's event time in milliseconds since 1970, or 0 for never.
+     * @param nowMs the current time in milliseconds since 1970.
      */
     public static <T> Column<T> ago(final String title, final ToLongFunction<T> thenMs, final long nowMs) {
         return new Column<>(
@@ -98,21 +98,19 @@ public record Column<T>(
         return new Column<>(title, true, quantity, value::applyAsLong, text, row -> List.of(), 0);
     }
 
-    /** The same, where rows go by other names too: a node by its address. */
+    /** Returns a copy whose filters also match alternative names, such as a node's address. */
     public Column<T> or(final Function<T, List<String>> others) {
         return new Column<>(title, isFigure, quantity, value, text, others, rank);
     }
 
-    /** The same, left out where a screen is too narrow. */
+    /** Returns a copy that may be dropped on a narrow screen. The highest {@code order} is dropped first. */
     public Column<T> minor(final int order) {
         return new Column<>(title, isFigure, quantity, value, text, names, order);
     }
 
     /**
-     * Whether a person means this column.
-     *
-     * @param name in any case, with blanks or hyphens.
-     * @return true for its title.
+     * Returns whether {@code name} matches the title, ignoring case and the difference between spaces, hyphens and
+     * underscores.
      */
     boolean isCalled(final String name) {
         return plain(title).equals(plain(name));
@@ -122,7 +120,7 @@ public record Column<T>(
         return name.strip().replaceAll("[ _-]+", "-").toLowerCase(Locale.ROOT);
     }
 
-    /** By value: figures as such, all else as words. */
+    /** Compares two rows by this column: numbers numerically, and other values as text in natural order. */
     int compare(final T one, final T other) {
         final Object left = value.apply(one);
         final Object right = value.apply(other);

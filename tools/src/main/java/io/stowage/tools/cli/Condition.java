@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a row must have in a column.
+ * A filter condition on one column of a listing.
  *
- * @param column as a person called it.
- * @param sign   of {@code = != < <= > >=}.
- * @param wanted as a person wrote it.
+ * @param column the column name as the user typed it.
+ * @param sign one of {@code = != < <= > >=}.
+ * @param wanted the value to compare with, as the user typed it.
  */
 record Condition(String column, String sign, String wanted) {
     private static final Pattern FORM = Pattern.compile("\\s*([^=!<>]+?)\\s*(!=|<=|>=|=|<|>)\\s*(.*?)\\s*");
@@ -24,9 +24,9 @@ record Condition(String column, String sign, String wanted) {
             Map.of(Quantity.SHARE, 500_000L, Quantity.SIZE, 1L << 40, Quantity.TIME, TimeUnit.MINUTES.toNanos(1));
 
     /**
-     * Reads one.
+     * Parses a condition such as {@code STATE=LOST}.
      *
-     * @throws IllegalArgumentException if it is none; the message says how to write one.
+     * @throws IllegalArgumentException if the text is not a condition; the message shows the syntax.
      */
     static Condition read(final String text) {
         final Matcher form = FORM.matcher(text);
@@ -38,9 +38,9 @@ record Condition(String column, String sign, String wanted) {
     }
 
     /**
-     * Prepares the look at many rows.
+     * Compiles the condition into a row predicate for the given column.
      *
-     * @throws IllegalArgumentException where the column has other values.
+     * @throws IllegalArgumentException if the value or operator does not suit the column's type.
      */
     <T> Predicate<T> on(final Column<T> in) {
         final Quantity quantity = in.quantity();
@@ -63,7 +63,10 @@ record Condition(String column, String sign, String wanted) {
         return row -> in.value().apply(row) instanceof Number number && holds(Long.compare(number.longValue(), value));
     }
 
-    /** A figure without a unit that can hardly be meant is refused: 80 is no 80 %, and a list would hold everything. */
+    /**
+     * Parses the value, and rejects a number that has probably lost its unit: 80 is not 80 %, and would match almost
+     * every row.
+     */
     private long read(final Quantity quantity) {
         try {
             final long value = quantity.read(wanted);
@@ -88,7 +91,7 @@ record Condition(String column, String sign, String wanted) {
         };
     }
 
-    /** The whole cell, one of its words, or another name of it. */
+    /** Returns whether a pattern matches the whole cell, one of its words, or one of its aliases. */
     private static <T> boolean isNamed(final Column<T> in, final T row, final List<Pattern> patterns) {
         final String cell = String.valueOf(in.value().apply(row));
         return Stream.of(Stream.of(cell), Stream.of(cell.split(" ", -1)), in.names().apply(row).stream())
@@ -97,7 +100,7 @@ record Condition(String column, String sign, String wanted) {
                         .anyMatch(pattern -> pattern.matcher(name).matches()));
     }
 
-    /** Stars stand for anything. */
+    /** Compiles a case-insensitive pattern in which {@code *} matches any text. */
     private static Pattern pattern(final String wanted) {
         return Pattern.compile(
                 Stream.of(wanted.strip().split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")),

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The option to do without a question what is dangerous. A mixin. */
+/** A picocli mixin that prompts for confirmation of a dangerous action, unless {@code --yes} is given. */
 public final class Confirmation {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
@@ -17,15 +17,15 @@ public final class Confirmation {
             description = "Do not ask for confirmation.")
     private boolean yes;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Confirmation() {}
 
     /**
-     * Goes on only if the option is there, or a person says yes.
+     * Returns only if {@code --yes} was given or the user confirms.
      *
-     * @param question what will be done, as a question.
-     * @throws ParameterException where nobody can be asked.
-     * @throws ToolException      where the answer is no.
+     * @param question the prompt, which describes the action.
+     * @throws ParameterException if there is no terminal to prompt on.
+     * @throws ToolException if the user declines.
      */
     public void require(final String question) {
         if (yes) {
@@ -43,7 +43,7 @@ public final class Confirmation {
         }
     }
 
-    /** Nobody can be asked. */
+    /** Thrown when confirmation is needed but standard input is not a terminal. */
     static final class Missing extends RuntimeException {
         @Serial
         private static final long serialVersionUID = 1L;

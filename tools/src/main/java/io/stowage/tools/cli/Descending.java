@@ -6,7 +6,10 @@ import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Takes {@code -COLUMN} as the value that it is: otherwise {@code -capacity} would be read as the option {@code -c}. */
+/**
+ * Makes picocli accept {@code -COLUMN} as the value of {@code --sort}. Otherwise {@code -capacity} would be parsed as
+ * the option {@code -c}.
+ */
 final class Descending implements IParameterPreprocessor {
     @Override
     @SuppressWarnings("PMD.ReplaceVectorWithList")

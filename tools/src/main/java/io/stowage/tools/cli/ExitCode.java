@@ -1,23 +1,23 @@
 package io.stowage.tools.cli;
 
-/** What the program ends with. */
+/** The program's exit codes. */
 public final class ExitCode {
-    /** Done. */
+    /** The command succeeded. */
     public static final int OK = 0;
 
-    /** It failed; standard error says why in one line. */
+    /** The command failed, and printed the reason as one line on standard error. */
     public static final int FAILED = 1;
 
     /** The command line is wrong; nothing was done. */
     public static final int USAGE = 2;
 
-    /** Done: the cluster serves, and some of its members are not there. */
+    /** The cluster is serving, but some of its members are unavailable. */
     public static final int DEGRADED = 3;
 
-    /** A question was answered with no. */
+    /** The result of a check, such as {@code node may-stop}, is "no". */
     public static final int NO = 4;
 
-    /** A question was asked whose answer the server cannot know. */
+    /** The server lacks the information to decide a check. */
     public static final int NOT_KNOWN = 5;
 
     private ExitCode() {}

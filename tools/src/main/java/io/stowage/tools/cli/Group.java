@@ -4,12 +4,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A command that only has commands below it. */
+/** The base of commands that only group subcommands. */
 public abstract class Group implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     protected Group() {}
 
     @Override

@@ -3,19 +3,19 @@ package io.stowage.tools.cli;
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** What every command receives from the root of the command line. */
+/** The terminal and global options that the root command provides to every subcommand. */
 public interface Invocation {
-    /** The invocation that a command is part of. */
+    /** Returns the invocation that a command belongs to. */
     static Invocation of(final CommandSpec command) {
         return (Invocation) command.root().userObject();
     }
 
-    /** Standard input, output and error. */
+    /** Returns the standard input, output and error streams. */
     Terminal terminal();
 
-    /** Whether {@code --verbose} asks for stack traces and logs. */
+    /** Returns whether {@code --verbose} was given, which enables stack traces and logs. */
     boolean verbose();
 
-    /** The configuration keys that {@code -D} sets. */
+    /** Returns the process settings given with {@code -D}. */
     Map<String, String> overrides();
 }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Which rows of a list are shown, and in which order: the same on every list, in the words of its columns. A mixin. */
+/** A picocli mixin with the options that filter, sort and limit any listing by its column names. */
 @Command
 public final class ListOptions {
     @Spec(Spec.Target.MIXEE)
@@ -63,17 +63,17 @@ public final class ListOptions {
     @Option(names = "--limit", paramLabel = "N", description = "Only the first N rows.")
     private @Nullable Integer limit;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public ListOptions() {}
 
-    /** Leaves the rows that are wanted, in the order that is wanted. */
+    /** Returns the listing filtered, sorted and limited. */
     public <T> Listing<T> apply(final Listing<T> all) {
         final Listing<T> chosen = choose(all);
         return new Listing<>(
                 first(sort(chosen.rows(), all.columns())), all.member(), all.columns(), chosen.whenEmpty());
     }
 
-    /** Leaves the rows that are wanted. */
+    /** Returns the listing with only the rows that match the filters. */
     public <T> Listing<T> choose(final Listing<T> all) {
         final List<Predicate<T>> tests = conditions().stream()
                 .map(condition -> test(condition, all.columns()))
@@ -89,7 +89,7 @@ public final class ListOptions {
                         : "none of " + Text.count(all.rows().size()) + " matches the filters");
     }
 
-    /** Puts rows into the order that is wanted: all of them; as they were where nobody wants another order. */
+    /** Returns the rows in {@code --sort} order, or unchanged without that option. */
     public <T> List<T> sort(final List<T> rows, final List<Column<T>> columns) {
         if (sort == null) {
             return rows;
@@ -100,7 +100,7 @@ public final class ListOptions {
         return rows.stream().sorted(isDescending ? order.reversed() : order).toList();
     }
 
-    /** Leaves no more rows than wanted. */
+    /** Returns the first {@code --limit} rows, or all rows without that option. */
     public <T> List<T> first(final List<T> rows) {
         if (limit == null) {
             return rows;

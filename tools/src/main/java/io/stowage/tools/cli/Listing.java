@@ -8,13 +8,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows for people and for programs.
+ * A list of rows that can be printed as a table or as JSON.
  *
- * @param rows      what is listed.
- * @param member    a row for programs: all that is known, sizes in bytes.
- * @param columns   a row for people: what matters, sizes readable.
- * @param whenEmpty one line for people where there is nothing: why, and what to do.
- * @param <T>       kind of the rows.
+ * @param member converts a row to JSON, with all its fields and sizes in bytes.
+ * @param columns the table's columns, with the important fields in readable units.
+ * @param whenEmpty the line printed instead of an empty table, which gives the reason and what to do.
+ * @param <T> the row type.
  */
 public record Listing<T>(
         List<T> rows, Function<T, Map<String, @Nullable Object>> member, List<Column<T>> columns, String whenEmpty)

@@ -14,13 +14,13 @@ import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where logs go: commands log nothing, servers to standard error, {@code up} to a file beside its live view. Made known to Logback
- * as a service, so that no configuration file is read at each start of a short command.
+ * Configures logging: off for short commands, to standard error for servers, and to a file for {@code up}, which shows
+ * a live view. It is registered with Logback as a service, so that no configuration file has to be parsed at startup.
  */
 public final class Logs extends ContextAwareBase implements Configurator {
     private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSS} %-5level %logger{0} - %msg%n%ex{short}";
 
-    /** Made by Logback. */
+    /** Instantiated by Logback. */
     public Logs() {}
 
     @Override
@@ -29,7 +29,7 @@ public final class Logs extends ContextAwareBase implements Configurator {
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    /** Informs people and service managers: standard error. */
+    /** Sends log output to standard error. */
     public static void toStandardError() {
         final ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
         console.setTarget("System.err");
@@ -43,7 +43,7 @@ public final class Logs extends ContextAwareBase implements Configurator {
                 .detachAndStopAllAppenders();
     }
 
-    /** Leaves the screen to a live view. */
+    /** Sends log output to a file, so that it does not disturb a live view. */
     public static void toFile(final Path file) {
         final FileAppender<ILoggingEvent> appender = new FileAppender<>();
         appender.setFile(file.toString());
@@ -64,7 +64,7 @@ public final class Logs extends ContextAwareBase implements Configurator {
         root.addAppender(appender);
         root.setLevel(Level.WARN);
         context.getLogger("io.stowage").setLevel(Level.INFO);
-        // Netty warns of each client that breaks off; the door sums them up.
+        // Netty warns about every aborted connection; the listener logs a summary instead.
         context.getLogger("io.netty").setLevel(Level.ERROR);
     }
 }

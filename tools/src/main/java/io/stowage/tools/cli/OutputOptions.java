@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** How a listing is shown: once or again and again, for people or for programs. A mixin. */
+/** A picocli mixin with the output options: text or JSON, and printed once or refreshed periodically. */
 public final class OutputOptions {
     private static final double WATCH_MIN_SECONDS = 0.1;
 
@@ -31,10 +31,10 @@ public final class OutputOptions {
     @Option(names = "--wide", description = "Show all columns, even on a narrow terminal.")
     private boolean wide;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public OutputOptions() {}
 
-    /** Shows it again and again on a screen, unless another time was told. */
+    /** Sets a default refresh interval for text output on a terminal. An explicit {@code --watch} takes precedence. */
     public void live(final double seconds) {
         if (watchSeconds == 0 && !json && Invocation.of(spec).terminal().isScreen()) {
             watchSeconds = seconds;
@@ -42,9 +42,9 @@ public final class OutputOptions {
     }
 
     /**
-     * Shows a page, again and again if that is wanted.
+     * Prints a page once, or repeatedly with {@code --watch}.
      *
-     * @param between called often between two times, to keep a session alive.
+     * @param between called frequently between refreshes, to keep the session alive.
      */
     public void show(final Supplier<Page> page, final Runnable between) {
         if (watchSeconds != 0 && watchSeconds < WATCH_MIN_SECONDS) {
@@ -57,7 +57,7 @@ public final class OutputOptions {
         } while (watchSeconds > 0 && pause(between));
     }
 
-    /** Shows one page; where pages are watched, in place of the one before. */
+    /** Prints one page. With {@code --watch}, it first clears the screen. */
     public void showOnce(final Page page) {
         final Terminal terminal = Invocation.of(spec).terminal();
         final Look look = json ? Look.PLAIN : wide ? terminal.look().wide() : terminal.look();

@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * One line on standard error that says how far a long command is; replaced on a screen, a new one now and then elsewhere.
- * One thread at a time.
+ * Prints a long command's progress on standard error. On a terminal the line is overwritten; otherwise a new line is
+ * printed periodically. Not thread-safe.
  */
 public final class Progress {
     private static final long SCREEN_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -15,12 +15,12 @@ public final class Progress {
     private final Terminal terminal;
     private long dueNs = System.nanoTime();
 
-    /** A line that says nothing yet. */
+    /** Creates a progress line without printing anything. */
     public Progress(final Terminal terminal) {
         this.terminal = terminal;
     }
 
-    /** Says it now. */
+    /** Prints a progress line immediately. */
     public void say(final String line) {
         if (terminal.isScreen()) {
             terminal.err().print("\r\033[K" + line);
@@ -31,9 +31,9 @@ public final class Progress {
     }
 
     /**
-     * Says it if the last time is long enough ago.
+     * Prints a progress line if the update interval has passed.
      *
-     * @param line without line end; asked for only if it is said.
+     * @param line supplies the text, without a line ending; called only if it is printed.
      */
     public void sayIfDue(final Supplier<String> line) {
         final long nowNs = System.nanoTime();
@@ -43,14 +43,14 @@ public final class Progress {
         }
     }
 
-    /** Takes the line off the screen. */
+    /** Erases the progress line on a terminal. */
     public void clear() {
         if (terminal.isScreen()) {
             say("");
         }
     }
 
-    /** Lets others work for a moment, a few hundredths of a second. */
+    /** Sleeps for 20 ms, for use in polling loops. */
     public static void pause() {
         try {
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);

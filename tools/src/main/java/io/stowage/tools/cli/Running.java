@@ -11,8 +11,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
 /**
- * Whether a program that serves goes on: until a signal (Ctrl-C, SIGTERM) or the end of its time. After a signal the virtual
- * machine waits until {@link #close()}, so that everything is closed in order.
+ * Controls the lifetime of a long-running command, which ends on a signal (Ctrl-C, SIGTERM) or at its time limit. After
+ * a signal the JVM waits up to 20 seconds for {@link #close()}, so that resources are closed in order.
  */
 public final class Running implements AutoCloseable {
     private static final long CLOSE_LIMIT_SECONDS = 20;
@@ -33,11 +33,11 @@ public final class Running implements AutoCloseable {
     }
 
     /**
-     * Starts to wait for a signal, or for the end of the time.
+     * Installs the shutdown hook and starts the timer.
      *
-     * @param seconds after which it ends by itself; null: only by a signal.
-     * @param command that was told the seconds.
-     * @return to be closed when all else is closed.
+     * @param seconds the time limit, or null to run until a signal.
+     * @param command the command line, for reporting an invalid limit.
+     * @return an instance that must be closed after all other resources.
      */
     public static Running until(final @Nullable Double seconds, final CommandLine command) {
         if (seconds != null && !(seconds > 0)) {
@@ -46,12 +46,12 @@ public final class Running implements AutoCloseable {
         return new Running(seconds == null ? Double.POSITIVE_INFINITY : seconds);
     }
 
-    /** Rests where nothing was done, so that waiting costs next to nothing. */
+    /** Sleeps briefly if {@code workCount} is 0, so that an idle loop uses little CPU. */
     public void idle(final int workCount) {
         idle.idle(workCount);
     }
 
-    /** Rests for so long, or until it is time to end. */
+    /** Sleeps for the given time, or until the command should stop. */
     public void rest(final long ns) {
         final double leftNs = (seconds - elapsedSeconds()) * TimeUnit.SECONDS.toNanos(1);
         resting = Thread.currentThread();
@@ -60,25 +60,24 @@ public final class Running implements AutoCloseable {
         }
     }
 
-    /** Whether to go on: false once it is time to end, or the thread is interrupted. */
+    /** Returns false once a stop was requested, the time limit has passed, or the thread is interrupted. */
     public boolean goesOn() {
         return !isAsked.get()
                 && elapsedSeconds() < seconds
                 && !Thread.currentThread().isInterrupted();
     }
 
-    /** Ends it, as a signal would. */
+    /** Requests a stop, as a signal would. */
     public void end() {
         isAsked.set(true);
         LockSupport.unpark(resting);
     }
 
-    /** Time since the start, seconds. */
     public double elapsedSeconds() {
         return (System.nanoTime() - startNs) / (double) TimeUnit.SECONDS.toNanos(1);
     }
 
-    /** Everything is closed: the process may end. */
+    /** Signals that cleanup is complete, so that the process may exit. */
     @Override
     public void close() {
         closed.countDown();

@@ -7,23 +7,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Size of a screen.
- *
- * @param width characters of a line.
- */
+/** The size of a terminal, in columns and lines. */
 public record ScreenSize(int width, int height) {
-    /** Lines of a page in a file. */
+    /** The page height, in lines, when output is not a terminal. */
     public static final int PAGE = 60;
 
-    /** Of a terminal that does not tell. */
+    /** The size assumed for a terminal that does not report one. */
     static final ScreenSize USUAL = new ScreenSize(80, 24);
 
     private static final Pattern ROWS_AND_COLUMNS = Pattern.compile("([0-9]{1,4}) ([0-9]{1,4})\\s*");
     private static final int LEAST_WIDTH = 40;
     private static final int LEAST_HEIGHT = 10;
 
-    /** Asks the terminal of this process, as it is now: a person may have changed it. */
+    /**
+     * Queries the current size of this process's terminal. It is not cached, because the user may resize the window.
+     */
     static ScreenSize ofTerminal() {
         try {
             final Process asked = new ProcessBuilder("stty", "size")
@@ -45,7 +43,7 @@ public record ScreenSize(int width, int height) {
         }
     }
 
-    /** Reads what {@code stty size} prints; a terminal without a size says {@code 0 0}. */
+    /** Parses the output of {@code stty size}, which is {@code 0 0} for a terminal without a size. */
     static ScreenSize read(final String rowsAndColumns) {
         final Matcher size = ROWS_AND_COLUMNS.matcher(rowsAndColumns);
         if (!size.matches()) {

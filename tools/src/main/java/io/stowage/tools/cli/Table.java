@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Rows as a table of plain characters; states are coloured where a screen shows colours. */
+/** Formats rows as a plain-text table. State names are coloured if the terminal supports it. */
 public final class Table {
     private static final Pattern WORDS =
             Pattern.compile("\\b(HEALTHY|INITIALIZING|WARNING|DISCONNECTED|LOST|MAINTENANCE|SUBHEALTH|REMOVING)\\b");
@@ -22,16 +22,16 @@ public final class Table {
 
     private Table() {}
 
-    /** Draws a table. */
+    /** Formats a table with all its columns, regardless of width. */
     public static <T> String of(final List<T> rows, final List<Column<T>> columns, final boolean hasColour) {
         return of(rows, columns, new Look(hasColour, Integer.MAX_VALUE));
     }
 
     /**
-     * Draws a table that fits a screen, if that can be done without the columns that matter least.
+     * Formats a table, dropping optional columns as needed to fit the screen.
      *
-     * @param look of the place where it is shown.
-     * @return lines, without a last line end; the last one names what was left out.
+     * @param look the width and colour support of the output.
+     * @return the lines, without a final line ending. If columns were dropped, the last line names them.
      */
     public static <T> String of(final List<T> rows, final List<Column<T>> columns, final Look look) {
         final List<Drawn> all = columns.stream()
@@ -62,9 +62,9 @@ public final class Table {
                         + "; --wide shows all";
     }
 
-    /** A column as it is shown. */
+    /** A column whose cells have been converted to text. */
     private record Drawn(String title, boolean isFigure, int rank, List<String> cells) {
-        /** With a blank on each side. */
+        /** Returns the column's width, including one space on each side. */
         private int width() {
             return 2
                     + Stream.concat(Stream.of(title), cells.stream())
@@ -86,7 +86,7 @@ public final class Table {
         return hasColour ? coloured(plain) : plain;
     }
 
-    /** A row has as many lines as its tallest cell. */
+    /** Appends a row, which takes as many lines as its tallest cell. */
     private static void addRow(
             final List<String> lines,
             final List<Drawn> columns,

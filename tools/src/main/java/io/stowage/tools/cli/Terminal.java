@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Who a command speaks to: output, errors and answers, and what a screen can show. One thread at a time. */
+/** A command's standard input, output and error, and the capabilities of the terminal behind them. Not thread-safe. */
 public final class Terminal {
     private static final int WIDTH_DEFAULT = 100;
     private static final int WIDTH_MIN = 60;
@@ -32,9 +32,9 @@ public final class Terminal {
     private final Supplier<ScreenSize> size;
 
     /**
-     * A terminal made of streams.
+     * Creates a terminal of the default size from streams.
      *
-     * @param isScreen whether a person looks at it, so that it may be redrawn.
+     * @param isScreen whether output goes to an interactive terminal, and so may be redrawn.
      */
     public Terminal(
             final PrintWriter out,
@@ -47,10 +47,10 @@ public final class Terminal {
     }
 
     /**
-     * A terminal made of streams, with a screen that may change its size.
+     * Creates a resizable terminal from streams.
      *
-     * @param isScreen whether a person looks at it, so that it may be redrawn.
-     * @param size     of the screen; asked for only where there is one.
+     * @param isScreen whether output goes to an interactive terminal, and so may be redrawn.
+     * @param size supplies the current screen size; needed only for an interactive terminal.
      */
     public Terminal(
             final PrintWriter out,
@@ -70,8 +70,8 @@ public final class Terminal {
     }
 
     /**
-     * The terminal of this process. Colours and redrawing only where standard output is a screen, and no colours where
-     * {@code NO_COLOR} is set.
+     * Returns the terminal of this process. Colours and redrawing are enabled only if standard output is a terminal,
+     * and {@code NO_COLOR} disables colours.
      */
     public static Terminal ofProcess() {
         final boolean isScreen = isTerminal(1) && !"dumb".equals(System.getenv("TERM"));
@@ -86,34 +86,35 @@ public final class Terminal {
                 ScreenSize::ofTerminal);
     }
 
-    /** {@return for results} */
+    /** {@return standard output, for results} */
     public PrintWriter out() {
         return out;
     }
 
-    /** {@return for errors and progress} */
+    /** {@return standard error, for errors and progress} */
     public PrintWriter err() {
         return err;
     }
 
-    /** {@return for scenarios from standard input} */
+    /** {@return standard input} */
     public BufferedReader in() {
         return in;
     }
 
-    /** {@return whether a person looks at it, so that it may be redrawn} */
+    /** {@return whether output goes to an interactive terminal, and so may be redrawn} */
     public boolean isScreen() {
         return isScreen;
     }
 
     /**
-     * What a page can use: the width of a screen; elsewhere lines of any length, for nothing may be missing in a file.
+     * Returns the colour support and line width for output. The width is unlimited for a file or pipe, so that nothing
+     * is omitted there.
      */
     public Look look() {
         return new Look(hasColour, isScreen ? size().width() : Integer.MAX_VALUE);
     }
 
-    /** Size of the screen. */
+    /** Returns the current screen size. */
     public ScreenSize size() {
         return size.get();
     }
@@ -123,32 +124,32 @@ public final class Terminal {
         return hasColour;
     }
 
-    /** Prints a line of results. */
+    /** Prints a line to standard output, with control characters made printable. */
     public void line(final String line) {
         out.println(Printable.lines(line, hasColour));
     }
 
-    /** Prints one line of error. */
+    /** Flushes standard output, then prints a line to standard error. */
     public void error(final String line) {
         out.flush();
         err.println(Printable.lines(line, false));
         err.flush();
     }
 
-    /** Starts a new page on a screen; elsewhere nothing. */
+    /** Clears the screen. Does nothing if output is not a terminal. */
     public void clear() {
         if (isScreen) {
             out.print(CLEAR);
         }
     }
 
-    /** Sends on what was printed. */
+    /** Flushes standard output and standard error. */
     public void flush() {
         out.flush();
         err.flush();
     }
 
-    /** Characters of a line: as the shell says, or a usual width. */
+    /** Returns the line width from the {@code COLUMNS} environment variable, or a default. */
     public int width() {
         final String columns = System.getenv("COLUMNS");
         try {
@@ -159,11 +160,11 @@ public final class Terminal {
     }
 
     /**
-     * Asks a person to confirm what cannot be undone.
+     * Prompts the user to confirm an irreversible action.
      *
-     * @param question what will be done, as a question.
-     * @return true only for a yes.
-     * @throws Confirmation.Missing where nobody can answer.
+     * @param question the prompt, which describes the action.
+     * @return true only if the answer is yes.
+     * @throws Confirmation.Missing if standard input is not a terminal.
      */
     public boolean confirm(final String question) {
         if (!canAsk) {
@@ -184,7 +185,10 @@ public final class Terminal {
         }
     }
 
-    /** The kernel tells what a descriptor is; elsewhere the console counts for all three. */
+    /**
+     * Returns whether a file descriptor is a terminal, according to {@code /proc}. Without {@code /proc}, the state of
+     * the JVM's console is used for all descriptors.
+     */
     private static boolean isTerminal(final int descriptor) {
         final Path link = Path.of("/proc/self/fd/" + descriptor);
         if (!Files.isSymbolicLink(link)) {

@@ -8,10 +8,10 @@ import picocli.CommandLine.IVersionProvider;
 
 /** The version of this build. */
 public final class Version implements IVersionProvider {
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Version() {}
 
-    /** The version: as in {@code 0.1.0}. */
+    /** Returns the version number, such as {@code 0.1.0}. */
     public static String text() {
         final Properties properties = new Properties();
         try (InputStream in = Version.class.getResourceAsStream("version.properties")) {

@@ -1,4 +1,4 @@
-/** What all commands share: the terminal, output options, tables, prompts, exit statuses and logging. */
+/** Infrastructure shared by all commands: the terminal, output options, tables, prompts, exit codes and logging. */
 @NullMarked
 package io.stowage.tools.cli;
 

@@ -16,15 +16,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of an old server or member, translated for the new ones. A server that stays at its place keeps all of it. Any other loses what
- * describes the old machine, and gets listeners at its own address.
+ * Derives the configuration of the servers created by {@code adopt} or {@code restore} from that of an old server or
+ * member. A server that keeps its address keeps all settings. Any other loses the machine-specific ones, and gets
+ * listeners at its own address.
  *
- * @param old     the settings that the state was written with.
- * @param members of the new cluster; null: a standalone server.
+ * @param old the settings that the state was written with.
+ * @param members the members of the new cluster, or null for a standalone server.
  */
 record AdoptedConfiguration(
         Settings old, boolean wasCluster, @Nullable MemberEndpoints members) {
-    /** Written for each new directory, whatever they were. */
+    /** The settings that are never copied, because each new directory gets its own values. */
     private static final Set<Key> IDENTITY =
             EnumSet.of(Key.SERVER_CLUSTER_ID, Key.SERVER_SECRETS_FILE, Key.CLUSTER_MEMBERS, Key.CLUSTER_MEMBER);
 
@@ -35,12 +36,15 @@ record AdoptedConfiguration(
             Key.MEDIA_EMBEDDED_DRIVER,
             Key.CLUSTER_NODE);
 
-    /** For a standalone server. It inherits the old member's certificate and clients, so its TLS listener stays on that member's host. */
+    /**
+     * Returns the settings of a new standalone server. If it replaces a member, its TLS listener stays on that member's
+     * host, because it inherits the member's certificate and clients.
+     */
     Map<Key, String> ofServer() {
         return wasCluster ? moved("localhost", oldHost(), false, 0) : unmoved();
     }
 
-    /** For one of the members. */
+    /** Returns the settings of one new member. */
     Map<Key, String> of(final MemberEndpoints all, final MemberEndpoints.Member member) {
         if (member.equals(oldMember())) {
             return withConnect(unmoved());
@@ -69,7 +73,7 @@ record AdoptedConfiguration(
                                 .toList());
     }
 
-    /** The old settings that at least one of the new directories lacks. */
+    /** Returns the names of the old settings that at least one of the new directories lacks. */
     List<String> notCopiedTo(final List<Path> directories) {
         final List<Settings> written = directories.stream()
                 .map(directory -> Settings.ofFile(directory.resolve(Settings.FILE)))
@@ -115,7 +119,10 @@ record AdoptedConfiguration(
         return AdminEndpoint.movedHost(listener.host(), host) + ':' + port;
     }
 
-    /** Redirects need the same offset between TLS port and base port on all members. The old member, or else the first, keeps its TLS port. */
+    /**
+     * Returns the amount to add to the old TLS port for a member. Redirects need the same offset between TLS port and
+     * base port on all members. The old member, or else the first, keeps its TLS port.
+     */
     private int portShift(final MemberEndpoints all, final MemberEndpoints.Member member) {
         final MemberEndpoints.Member was = oldMember();
         final int anchor = was == null ? 0 : Math.max(0, all.indexOf(was.id()));
@@ -134,7 +141,9 @@ record AdoptedConfiguration(
         return was == null ? "localhost" : TlsEndpoint.parse(was.ingress()).host();
     }
 
-    /** The member whose configuration this is; null for a standalone server, or if it does not say. */
+    /**
+     * Returns the member that the old settings belong to, or null if they are a standalone server's or name no member.
+     */
     private MemberEndpoints.@Nullable Member oldMember() {
         final String list = old.string(Key.CLUSTER_MEMBERS);
         return list.isEmpty()

@@ -51,15 +51,18 @@ import org.agrona.concurrent.SystemEpochClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of a state into new data directories. All is prepared in a folder of its own, and moved into place once it is whole: whoever runs
- * it again after an interruption begins anew, or moves the rest.
+ * Creates new data directories from an existing state, for {@code cluster adopt} and {@code cluster restore}.
+ * Everything is prepared in a work directory and moved into place once complete, so a rerun after an interruption
+ * either starts over or finishes the move.
  *
- * <pre>
- *   directory of a server                                         -&gt; first member -&gt; its snapshot and log for all members
- *   directory of a member, or backup -&gt; one member -&gt; its journal -&gt; the same, or a server
- *   backup made over TLS: a snapshot -&gt; one member -&gt; its journal -&gt; the same, or a server
- *   copy of the directory of a server (only restored)             -&gt; a server
- * </pre>
+ * <p>There are two steps:
+ *
+ * <ol>
+ *   <li>The source is brought into the form of a standalone server's directory. For a member's directory or a cluster
+ *       backup (log or snapshot), a temporary single member loads the state and writes a journal.
+ *   <li>That directory becomes the new server. For a new cluster, a temporary first member loads it instead, and its
+ *       snapshot and log are copied to all members.
+ * </ol>
  */
 final class Adoption {
     private static final String WORK = "adopting";
@@ -71,11 +74,11 @@ final class Adoption {
     private static final List<String> OF_SERVER = List.of(JOURNAL, SNAPSHOTS, "limits.conf");
     private static final List<String> OF_MEMBERS = List.of(LogCopy.CLUSTER, LogCopy.ARCHIVE);
 
-    /** What the old directory is. */
+    /** The kind of source directory. */
     enum Source {
-        /** The newest state: it is given away, and starts no more. */
+        /** The current state. Its data directory is marked as handed over, and cannot be started again. */
         ORIGINAL,
-        /** A state of any age: it stays as it is, and can be restored again. */
+        /** A backup of any age. It is left unchanged, and can be restored again. */
         BACKUP
     }
 
@@ -89,14 +92,14 @@ final class Adoption {
     private final OldCertificates certificates;
 
     /**
-     * What has come of it.
+     * The result of an adoption or restore.
      *
-     * @param clusterId   the same as before.
-     * @param position    of the state.
-     * @param stateHash   of it there.
-     * @param directories of the new servers.
-     * @param notCopied   settings of the old machine that a new directory lacks.
-     * @param missingFiles TLS files without which a server does not start.
+     * @param clusterId the cluster's UUID, which is unchanged.
+     * @param position the log position of the state.
+     * @param stateHash the state's hash at that position.
+     * @param directories the data directories of the new servers.
+     * @param notCopied settings of the old machine that a new directory lacks.
+     * @param missingFiles TLS files that must be added before a server can start.
      */
     record Adopted(
             String clusterId,
@@ -121,7 +124,7 @@ final class Adoption {
                     missingFiles.stream().map(Path::toString).toList());
         }
 
-        /** For people: what there is, and how it is started. */
+        /** Returns the text output: what was created, and how to start it. */
         List<String> lines(final boolean isOfMembers) {
             final List<String> lines = new ArrayList<>();
             lines.add("cluster        " + clusterId);
@@ -251,12 +254,12 @@ final class Adoption {
     }
 
     private List<Path> tlsTargets() {
-        // The operator may have put a server's certificate there already, and it stays.
+        // A server certificate that the operator has already put there is allowed, and is kept.
         return settings.string(Key.TLS_ENDPOINT).isBlank() ? List.of() : TlsSetup.targets(to, false);
     }
 
     private void prepare(final Path work, final Consumer<String> warnings) throws IOException {
-        // A backup belongs to nobody; whatever was started has a lock, and does not write while this one holds it.
+        // Lock an original data directory, so that no server writes to it meanwhile. Backups are not locked.
         final boolean isOwned = source == Source.ORIGINAL && Files.exists(from.resolve(LOCK));
         final JournalDirectoryLock lock =
                 isOwned ? JournalDirectoryLock.acquire(from, SystemEpochClock.INSTANCE) : null;
@@ -275,14 +278,14 @@ final class Adoption {
             if (members == null) {
                 result = result(server, limits);
                 for (final String name : OF_SERVER) {
-                    // A state that is younger than its first snapshot stands in the journal as a whole.
+                    // Before the first snapshot, the journal holds the whole state.
                     if (name.equals(JOURNAL) || Files.exists(server.resolve(name))) {
                         Files.move(server.resolve(name), prepared.resolve(name));
                     }
                 }
                 writeServer(prepared, result.lines().findFirst().orElseThrow(), limits);
             } else {
-                // Nobody knows whether the folder of a member was the newest one.
+                // A member's directory counts as a copy, because another member may have had a newer state.
                 final boolean isCopy = lock == null || lock.isCopy() || HostDirectory.hasClusterState(from);
                 result = startMembers(work, prepared, server, limits, members, isCopy);
             }
@@ -295,7 +298,10 @@ final class Adoption {
         }
     }
 
-    /** Without its mark: a server that starts on this knows it for a copy, and gives new chunks ids from far above. */
+    /**
+     * Copies a server's state without its mark file. A server started on the result therefore detects that it is a
+     * copy, and skips far ahead when it assigns new chunk IDs.
+     */
     private Path copyOfServer(final Path copied) throws IOException {
         OwnerOnly.createFolder(copied);
         for (final String name : OF_SERVER) {
@@ -306,7 +312,10 @@ final class Adoption {
         return copied;
     }
 
-    /** A temporary member begins with the snapshot, and so writes the journal that a server needs beside it. */
+    /**
+     * Converts a snapshot-only backup to a server directory. A temporary member loads the snapshot and writes the
+     * journal that a server needs with it.
+     */
     private Path serverOfSnapshot(final Path loaded) throws IOException {
         final Limits limits = limits(from);
         final UUID clusterId =
@@ -315,7 +324,10 @@ final class Adoption {
         return loaded;
     }
 
-    /** One member goes on alone with what the cluster had agreed on; its own journal is that of a server. */
+    /**
+     * Converts a member's log to a server directory. A temporary single member replays the log, and its journal has the
+     * same format as a server's.
+     */
     private Path serverOf(final Path merged, final Consumer<String> warnings) throws IOException {
         final String clusterId = settings.string(Key.SERVER_CLUSTER_ID);
         if (clusterId.isEmpty()) {
@@ -369,7 +381,7 @@ final class Adoption {
             for (final String name : OF_MEMBERS) {
                 copy(first.resolve(name), directory.resolve(name));
             }
-            // It names the media driver of the temporary member.
+            // The link file points to the temporary member's media driver.
             Files.deleteIfExists(directory.resolve(LogCopy.CLUSTER).resolve(ClusterMarkFile.LINK_FILENAME));
             certificates.copyToServer(directory, member);
         }
@@ -377,7 +389,7 @@ final class Adoption {
         return result;
     }
 
-    /** What the first member began with, read back from its own files. */
+    /** Verifies that the first member's directory has a valid snapshot with the expected position and state hash. */
     private static void requireSame(final Path first, final long position, final String stateHash) {
         final boolean isSame = new SnapshotStore(first)
                 .check().stream()
@@ -392,7 +404,7 @@ final class Adoption {
         }
     }
 
-    /** Cluster, position and hash of the state, a line each. */
+    /** Loads a server directory, and returns its cluster UUID, log position and state hash, one on each line. */
     private static String result(final Path server, final Limits limits) {
         try (Engine engine = FirstState.load(server, limits)) {
             return new UUID(engine.clusterHigh(), engine.clusterLow()) + "\n" + engine.position() + '\n'
@@ -435,7 +447,10 @@ final class Adoption {
         certificates.copyShared(directory, configuration.tlsConnect(), secrets);
     }
 
-    /** The old files of roles, with their modes, in place of those made of the secrets; unless other secrets were named. */
+    /**
+     * Replaces the generated per-role secrets files with the source's, keeping their permissions, unless a different
+     * secrets file was specified.
+     */
     private void copySecretsOfRoles(final Path prepared) throws IOException {
         final Path known = knownSecrets();
         if (known != null && known.toAbsolutePath().normalize().equals(from.resolve(MemberFiles.SECRETS))) {
@@ -449,14 +464,14 @@ final class Adoption {
         }
     }
 
-    /** The file with the secrets that clients have; null: there is none, and new ones are made. */
+    /** Returns the file with the secrets that existing clients use, or null if new secrets must be generated. */
     @Nullable
     Path knownSecrets() {
         final Path own = from.resolve(MemberFiles.SECRETS);
         return secretsFile == null && Files.exists(own) ? own : secretsFile;
     }
 
-    /** Clients keep theirs. */
+    /** Returns the secrets for the new servers, keeping the clients' existing secrets if they are known. */
     private Secrets secrets() {
         final Path file = knownSecrets();
         final Secrets known = file == null ? Secrets.generate(new SecureRandom()) : SecretsFile.read(file);

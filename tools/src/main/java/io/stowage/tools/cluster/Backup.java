@@ -13,14 +13,20 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** The folder of a backup, apart from the state in it. */
+/** Checks backup directories, and writes their configuration file. */
 final class Backup {
-    /** Not {@code stowage.conf}: with that name the folder could be started as a second member of the same number. */
+    /**
+     * The backup's configuration file. It is not named {@code stowage.conf}, so that the backup cannot be started as a
+     * duplicate of a member.
+     */
     static final String CONFIGURATION = "backup.conf";
 
     private Backup() {}
 
-    /** Keeps what a restore needs beside the state: the cluster's id, the limits and the other settings. Never secrets. */
+    /**
+     * Saves the configuration that a restore needs: the cluster ID, the limits and the other settings. It never
+     * contains secrets.
+     */
     static void keepConfiguration(final Path folder, final String text) {
         try {
             DurableFiles.replace(folder.resolve(CONFIGURATION), text);
@@ -29,7 +35,7 @@ final class Backup {
         }
     }
 
-    /** Whether it was made over TLS, and holds a snapshot without a log. */
+    /** Returns whether a backup was made over TLS, and so holds a snapshot but no log. */
     static boolean isSnapshotOnly(final Path folder) {
         return Files.exists(folder.resolve(CONFIGURATION))
                 && Files.exists(folder.resolve("snapshots"))
@@ -37,7 +43,7 @@ final class Backup {
                 && !Files.exists(folder.resolve("journal"));
     }
 
-    /** Refuses a backup whose snapshot is damaged: there is no log to make up for it. */
+    /** Throws if a snapshot-only backup's snapshot is missing or damaged, because there is no log to recover from. */
     static void requireWholeSnapshot(final Path folder) {
         final List<SnapshotStore.Checked> found = new SnapshotStore(folder).check();
         if (found.isEmpty() || found.getFirst().fault() != null) {
@@ -49,7 +55,10 @@ final class Backup {
         }
     }
 
-    /** Refuses a folder that a server, a member or a backup still writes. Writes nothing itself: a backup may be read-only. */
+    /**
+     * Throws if a server, member or running backup has locked the directory. The check writes nothing, because a backup
+     * may be read-only.
+     */
     static void requireAtRest(final Path folder) {
         for (final String name : List.of(Adoption.LOCK, LogCopy.LOCK)) {
             if (Files.exists(folder.resolve(name)) && isLocked(folder.resolve(name))) {

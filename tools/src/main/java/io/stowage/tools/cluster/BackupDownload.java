@@ -19,7 +19,10 @@ import java.nio.file.StandardCopyOption;
 import org.agrona.IoUtil;
 import tools.jackson.databind.JsonNode;
 
-/** A backup over TLS: one snapshot, the limits and the configuration. An earlier one in the directory is replaced only after the new one was verified. */
+/**
+ * Downloads a backup over TLS: one snapshot, the limits and the configuration. An earlier backup in the directory is
+ * replaced only after the new one has been verified.
+ */
 final class BackupDownload {
     private static final String UNFINISHED = "downloading";
 
@@ -88,7 +91,10 @@ final class BackupDownload {
         return Settings.ofFile(backup.resolve(Backup.CONFIGURATION)).string(Key.SERVER_CLUSTER_ID);
     }
 
-    /** Also removes snapshots of a higher position, which a restore of the cluster has made obsolete. */
+    /**
+     * Moves the downloaded snapshot into the backup and deletes all others. That includes those at higher positions,
+     * which are obsolete after a restore of the cluster.
+     */
     private static Path replace(final Path folder, final Path downloaded, final long position) throws IOException {
         final SnapshotStore store = new SnapshotStore(folder);
         final Path target = store.file(position);

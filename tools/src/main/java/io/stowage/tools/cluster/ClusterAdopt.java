@@ -11,7 +11,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Makes members of a server, other members of a cluster, or a server of a cluster, with everything that is stored. */
+/**
+ * {@code stowage cluster adopt}: converts a server to a cluster, a cluster to one with other members, or a cluster to a
+ * server, keeping all state.
+ */
 @Command(
         name = "adopt",
         description = {

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A copy of a running cluster in a folder. */
+/** {@code stowage cluster backup}: copies a running cluster's state into a directory. */
 @Command(
         name = "backup",
         description = {
@@ -100,7 +100,7 @@ final class ClusterBackupCommand implements Runnable {
                         folder,
                         options.source(
                                 settings, members.members(), new MemberNames(members, ListedHosts.NONE), false))) {
-            // With --from the configuration at hand may be that of another cluster.
+            // With --from, the local configuration may belong to another cluster.
             if (from == null) {
                 Backup.keepConfiguration(folder, ConfigurationFile.text(settings.told()));
             }
@@ -123,7 +123,10 @@ final class ClusterBackupCommand implements Runnable {
         }
     }
 
-    /** A member's configuration has always meant a copy of the log, whatever its {@code client.connect} says. */
+    /**
+     * Returns whether to download a snapshot over TLS instead of copying the log. With a member's configuration the
+     * default is to copy the log, regardless of its {@code client.connect}.
+     */
     private boolean isOverTls(final Settings settings) {
         final boolean isAskedFor = tls.isWanted() || connect != null;
         if (isAskedFor && from != null) {

@@ -3,7 +3,7 @@ package io.stowage.tools.cluster;
 import io.stowage.tools.cli.Group;
 import picocli.CommandLine.Command;
 
-/** The members of a cluster. */
+/** {@code stowage cluster}: the commands that manage a cluster's members. */
 @Command(
         name = "cluster",
         description =
@@ -21,6 +21,6 @@ import picocli.CommandLine.Command;
             ClusterAdopt.class
         })
 public final class ClusterCommand extends Group {
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public ClusterCommand() {}
 }

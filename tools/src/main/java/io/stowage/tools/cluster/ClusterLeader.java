@@ -4,7 +4,7 @@ import io.stowage.common.text.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Who leads. */
+/** {@code stowage cluster leader}: prints the current leader and its endpoint. */
 @Command(name = "leader", description = "Show the leader and its client endpoint. Exits with 1 if there is no leader.")
 final class ClusterLeader extends MembersCommand {
     @Option(names = "--json", description = "Print JSON.")

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Where the members shall run: the member list, and a newer one. */
+/** {@code stowage cluster members}: shows or changes the member list, which assigns a host to each member. */
 @Command(
         name = "members",
         description = {

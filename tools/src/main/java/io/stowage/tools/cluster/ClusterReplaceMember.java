@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Seeds the data directory of a member that takes the place of one that is gone. */
+/** {@code stowage cluster replace-member}: fills the data directory of a replacement member from the other members. */
 @Command(
         name = "replace-member",
         description = {
@@ -116,7 +116,10 @@ final class ClusterReplaceMember implements Runnable {
         }
     }
 
-    /** A member list may have moved members, this one above all; without a leader nobody knows, and nothing could be copied either. */
+    /**
+     * Fetches the member list, which may assign new hosts to members, including this one. Returns an empty list if no
+     * leader replies, in which case the copy would fail too.
+     */
     private ListedHosts listOf(final MemberEndpoints members, final Settings settings) {
         final Secrets secrets = options.secrets(settings);
         try (ServerConnection connection = ServerConnection.toMembers(members, ASK_TIMEOUT_NS, secrets);

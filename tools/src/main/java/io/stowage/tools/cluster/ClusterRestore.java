@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Makes a server, or the members of a cluster, of a backup. */
+/** {@code stowage cluster restore}: creates the data directories of a server or a cluster from a backup. */
 @Command(
         name = "restore",
         description = {

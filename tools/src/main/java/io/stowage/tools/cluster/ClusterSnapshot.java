@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** All members save their state at the same position. */
+/** {@code stowage cluster snapshot}: makes all members take a snapshot at the same log position. */
 @Command(
         name = "snapshot",
         description = {

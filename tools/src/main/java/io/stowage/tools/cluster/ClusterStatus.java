@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Mixin;
 
-/** The members, and where each stands in the log. */
+/** {@code stowage cluster status}: shows each member's role, log position, disk and certificate. */
 @Command(
         name = "status",
         description = {
@@ -80,7 +80,10 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
         return reports;
     }
 
-    /** Empty if that fails: the roles are shown all the same. */
+    /**
+     * Queries the leader for the members' status. Returns an empty list on failure, so that the roles can still be
+     * shown.
+     */
     private List<MemberStatus> askLeader() {
         try (ServerConnection connection = connect().open()) {
             // An attempt without a secret would show in 'health' as a refused client.

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Another member leads. */
+/** {@code stowage cluster transfer-leader}: makes the leader step down, and waits until another member is elected. */
 @Command(
         name = "transfer-leader",
         description = {
@@ -66,7 +66,10 @@ final class ClusterTransferLeader extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** False if the request was sent and its reply was lost, as when the leader closes its connections first. */
+    /**
+     * Requests that the leader step down. Returns true if it confirms, and false if the reply is lost, as when the
+     * leader closes its connections first.
+     */
     private static boolean ask(final BlockingOperator operator, final int from) {
         final MutableLong correlationId = new MutableLong();
         final Outcome answer;

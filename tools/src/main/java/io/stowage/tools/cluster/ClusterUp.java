@@ -28,7 +28,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A whole cluster on this machine, to try it out: a process for each member; what dies is started again. */
+/**
+ * {@code stowage cluster up}: runs a trial cluster on this machine, with one process for each member, and restarts
+ * members that exit.
+ */
 @Command(
         name = "up",
         description = {
@@ -36,7 +39,10 @@ import picocli.CommandLine.Spec;
             "Each member is a separate process, and is restarted if it is killed."
         })
 final class ClusterUp implements Runnable {
-    /** All members and their clients share the processors of one machine: threads that look for work every 100 us would fill two of them. */
+    /**
+     * Makes idle threads sleep. All members and their clients share one machine, and polling every 100 us would use two
+     * of its CPUs.
+     */
     private static final Map<Key, String> SHARED_MACHINE = Map.of(Key.SERVER_IDLE, IdleStrategyKind.SLEEP.toString());
 
     private static final int PORTS_APART = 10;
@@ -83,14 +89,14 @@ final class ClusterUp implements Runnable {
                 supervise(running, processes, directories);
                 say(Invocation.of(spec).terminal(), "stopping the members");
             } finally {
-                // All at once: a member that is left alone would wait for the others.
+                // Stop all members together: a remaining member would wait for the others.
                 processes.forEach(MemberProcess::terminate);
                 CloseHelper.closeAll(processes);
             }
         }
     }
 
-    /** With its links followed, as the members do who are told of it. */
+    /** Creates the root directory and returns its real path, because the members resolve symbolic links too. */
     private Path folder() {
         final Path folder =
                 Objects.requireNonNull(root, "required").toAbsolutePath().normalize();

@@ -15,13 +15,13 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * What members that run on this machine counted when states were compared.
+ * A local member's counters for the comparison of state hashes.
  *
- * @param votes  hashes of members' states that were held against their own.
- * @param agreed positions of the log at which a majority had their state.
+ * @param votes the number of members' hashes that it compared with its own.
+ * @param agreed the number of log positions at which its state matched a majority.
  */
 record ComparedStates(long votes, long agreed) {
-    /** Of the members that run here, by their numbers. */
+    /** Reads the counters of the members running in the given directories, keyed by member ID. */
     static Map<Integer, ComparedStates> ofMembersIn(final List<Path> directories) {
         final Map<Integer, ComparedStates> found = new HashMap<>();
         for (final Path directory : directories) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** How to reach the members that are copied, and to prove that one may. A mixin. */
+/** A picocli mixin with the connection and authentication options of the commands that copy a cluster's log. */
 final class CopyOptions {
     private static final double MAX_TIMEOUT_SECONDS = 3_600;
 

@@ -25,9 +25,14 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster of one member that lives as long as it takes to save its state, on loopback, and takes no clients: no secrets, no listener of the configuration. */
+/**
+ * Runs a temporary single-member cluster just long enough to take a snapshot. It binds only to loopback, and uses
+ * neither the configured listeners nor secrets.
+ */
 final class FirstMember {
-    /** That no member has: a list in the state may have those elsewhere. */
+    /**
+     * A member ID that no real member has, because a member list in the state may assign the real IDs to other hosts.
+     */
     private static final int NUMBER = 99;
 
     private static final int FIRST_PORT = 20_000;
@@ -40,10 +45,11 @@ final class FirstMember {
     private FirstMember() {}
 
     /**
-     * Has it take part, save its state, and stop.
+     * Starts the temporary member, waits until it leads, takes a snapshot, and stops it.
      *
-     * @param first  directory of the server whose state it begins with; null: it has one.
-     * @param isCopy whether chunks may have joined since that state was written.
+     * @param first the server directory to load the initial state from, or null if {@code directory} already has a
+     *     state.
+     * @param isCopy whether the state may be outdated, so that chunks may have registered since it was written.
      */
     static void saveState(
             final Path directory,
@@ -73,7 +79,10 @@ final class FirstMember {
         }
     }
 
-    /** A cluster's state, with its id and seed, begins with its first session: one that never had a client gets it here. */
+    /**
+     * Opens and closes a session to initialise a cluster that never had a client. The state, including its ID and seed,
+     * is created with the first session.
+     */
     private static void beginState(final ClusterMember member) {
         try (ServerConnection connection =
                 ServerConnection.toMembers(member.context().members(), SESSION_LIMIT_NS, Secrets.NONE)) {
@@ -102,7 +111,7 @@ final class FirstMember {
         }
     }
 
-    /** The first of as many ports in a row as a member takes. */
+    /** Finds as many consecutive free UDP ports as a member needs, and returns the first. */
     private static int freePorts() {
         for (int i = 0; i < TRIES; i++) {
             final int first = FIRST_PORT + ThreadLocalRandom.current().nextInt(PORTS);

@@ -6,10 +6,9 @@ import io.stowage.server.cluster.log.LogCopy;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Prints what a copy of a cluster holds. */
+/** Formats the log range, snapshot and size of a copy of a cluster's log. */
 record MemberHoldings(LogCopy.Contents copy) {
 
-    /** For programs. */
     Map<String, @Nullable Object> json() {
         return Json.object(
                 "member", copy.member(),
@@ -20,7 +19,6 @@ record MemberHoldings(LogCopy.Contents copy) {
                 "bytes", copy.bytes());
     }
 
-    /** For people. */
     String words() {
         return "log " + Text.count(copy.logStart()) + " to " + Text.count(copy.logPosition()) + ", "
                 + (copy.snapshotPosition() == LogCopy.Contents.NO_SNAPSHOT

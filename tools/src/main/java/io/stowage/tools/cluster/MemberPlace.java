@@ -14,14 +14,17 @@ import java.nio.channels.DatagramChannel;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Where a member is, and where it must not be. */
+/**
+ * The safety checks before a member is replaced: its host name resolves to this machine, and the old member is not
+ * running.
+ */
 final class MemberPlace {
     private static final int TERM_LENGTH = 64 << 10;
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private MemberPlace() {}
 
-    /** Complains unless the member's name leads to this machine, and nobody uses its ports. */
+    /** Throws unless the member's host name resolves to this machine and its ports are free. */
     static void requireHere(final MemberEndpoints.Member member) {
         final InetSocketAddress address = new InetSocketAddress(member.host(), member.port());
         if (address.isUnresolved()) {
@@ -50,7 +53,7 @@ final class MemberPlace {
         }
     }
 
-    /** Complains if the member answers at a place where it was. */
+    /** Throws if the member still responds on its previous host. */
     static void requireSilence(final MemberEndpoints.Member member, final String host) {
         final MemberEndpoints.Member old = new MemberEndpoints.Member(member.id(), host, member.port());
         final String facing = OwnAddress.facing(List.of(old));

@@ -14,22 +14,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A member in a Java virtual machine of its own, with the options of this one; what it says goes into a file in its directory. */
+/**
+ * A cluster member running in a child JVM with this JVM's options. Its output goes to a log file in its data directory.
+ */
 final class MemberProcess implements AutoCloseable {
     private static final String MAIN_CLASS = "io.stowage.tools.Stowage";
 
-    /** Where a member's words go, in its data directory. */
+    /** The name of the member's log file in its data directory. */
     static final String LOG = "member.log";
 
     private static final long STOP_LIMIT_SECONDS = 30;
 
-    /** A member that lived no longer has likely a fault that another start does not heal. */
+    /**
+     * A member that exits within this time probably has a fault that a restart will not fix, so its restarts back off.
+     */
     private static final long EARLY_NS = TimeUnit.SECONDS.toNanos(60);
 
     private static final long RESTART_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int MOST_DOUBLINGS = 5;
 
-    /** So much of the end of what a member said is looked through. */
+    /** How much of the end of the log file is searched for the last error. */
     private static final int LAST_BYTES = 16 << 10;
 
     private static final String ERROR = "stowage: ";
@@ -56,12 +60,12 @@ final class MemberProcess implements AutoCloseable {
         return start(member, directory, overrides, 0);
     }
 
-    /** Starts it again. */
+    /** Starts a new process for the same member, and returns it. */
     MemberProcess again(final Path directory, final Map<String, String> overrides) {
         return start(member, directory, overrides, diedEarly() ? earlyDeaths + 1 : 0);
     }
 
-    /** To be called where it is dead; true the first time. From then on its life and the wait for the next one are counted. */
+    /** Records that the process has exited, which starts the restart delay. Returns true only on the first call. */
     boolean seeDeath() {
         final boolean isFirst = !isDeathSeen;
         if (isFirst) {
@@ -71,7 +75,10 @@ final class MemberProcess implements AutoCloseable {
         return isFirst;
     }
 
-    /** Whether it is time to start it again: each time twice as late where it hardly lived, up to half a minute. */
+    /**
+     * Returns whether the restart delay has passed. It is one second, and doubles with each consecutive early exit up
+     * to 32 seconds.
+     */
     boolean isDueAgain() {
         final long delayNs = RESTART_DELAY_NS << (diedEarly() ? Math.min(earlyDeaths, MOST_DOUBLINGS) : 0);
         return isDeathSeen && System.nanoTime() - deathNs >= delayNs;
@@ -81,7 +88,7 @@ final class MemberProcess implements AutoCloseable {
         return deathNs - startedNs < EARLY_NS;
     }
 
-    /** The last error that this process told of; empty where it told of none. */
+    /** Returns the last error that this process logged, or an empty string. */
     String lastWords() {
         try (FileChannel file = FileChannel.open(log, StandardOpenOption.READ)) {
             final ByteBuffer end = ByteBuffer.allocate(LAST_BYTES);
@@ -138,17 +145,16 @@ final class MemberProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Status with which it ended. */
     int exitStatus() {
         return process.exitValue();
     }
 
-    /** Asks it to end, without waiting. */
+    /** Sends SIGTERM without waiting for the process to exit. */
     void terminate() {
         process.toHandle().destroy();
     }
 
-    /** Ends it, in order if it does so in time. */
+    /** Stops the process gracefully, and kills it if it does not exit in time. */
     @Override
     public void close() {
         terminate();

@@ -25,7 +25,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A command about the members themselves. It asks a leader on this machine directly, and other members over Aeron or TLS. It needs no session. */
+/**
+ * The base of the commands that query the members' roles without opening a session. A leader on this machine is queried
+ * directly, and other members over Aeron or TLS.
+ */
 abstract class MembersCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -41,7 +44,9 @@ abstract class MembersCommand implements Runnable {
         return Invocation.of(spec).terminal();
     }
 
-    /** Data directories of the members on this machine; none if the command line names other servers. */
+    /**
+     * Returns the data directories of the members on this machine, or none if the command line selects a remote server.
+     */
     List<Path> here() {
         if (spec.commandLine().getParseResult().hasMatchedOption("--cluster")) {
             throw new ParameterException(
@@ -53,7 +58,10 @@ abstract class MembersCommand implements Runnable {
                 : MemberFiles.find(connect.directory().path());
     }
 
-    /** A leader on this machine knows about all members. A follower does not notice dead ones, so then each member is asked. */
+    /**
+     * Returns the roles of all members. A local leader knows them all. Otherwise each member is probed, because a
+     * follower does not detect dead members.
+     */
     MembersView view(final List<Path> here) {
         final MembersView own = MembersView.ask(here);
         if (own != null && own.isByTheLeader()) {
@@ -107,7 +115,7 @@ abstract class MembersCommand implements Runnable {
         }
     }
 
-    /** The members as the command line or the configuration names them. */
+    /** Returns the {@code cluster:} channel from the command line or the configuration. */
     private String channel(final List<Path> here) {
         final String told = connect.told();
         if (told != null && !ServerChannel.isCluster(told)) {

@@ -23,11 +23,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is there of a cluster, by the word of members on this machine or of each member itself. The leader's word counts, for only it hears from all.
+ * The roles of a cluster's members, as reported by the local members or by probing each member. The leader's view is
+ * preferred, because only the leader receives messages from all members.
  *
- * @param leader       number of the leader; -1: none is known.
- * @param isByTheLeader whether the leader itself says so; a follower may not have heard yet that another one leads.
- * @param rows         the members, in the order of their numbers.
+ * @param leader the leader's member ID, or -1 if none is known.
+ * @param isByTheLeader whether the view comes from the leader itself; a follower's view may name a previous leader.
+ * @param rows the members, ordered by ID.
  */
 record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
     private static final long QUERY_TIMEOUT_MS = 2_000;
@@ -38,19 +39,18 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
     private static final String JOINING = "JOINING";
     private static final String SILENT = "SILENT";
 
-    /** Keeps what is given. */
     MembersView {
         rows = List.copyOf(rows);
     }
 
     /**
-     * One member.
+     * The status of one member.
      *
-     * @param endpoint where clients reach it.
-     * @param role     LEADER, FOLLOWER, JOINING: it takes part in an election still, and cannot stand in for another one; or SILENT: the leader has not heard of it
-     *     lately, or it does not answer.
-     * @param term     leadership term of its newest entry; null where it is not known.
-     * @param position that it holds the log up to; null where no leader was asked on its own machine.
+     * @param endpoint its client endpoint.
+     * @param role LEADER; FOLLOWER; JOINING if it is still in an election and cannot yet take over from another member;
+     *     or SILENT if it has not responded recently.
+     * @param term the leadership term of its newest entry, or null if unknown.
+     * @param position the end of its log, or null unless a leader on this machine was queried.
      */
     record Row(
             int member,
@@ -60,8 +60,9 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
             @Nullable Long position) {}
 
     /**
-     * Asks the members of these directories. The word of a leader counts, of several the one of the newest term: a leader that is cut
-     * off in the middle of a snapshot takes itself for one until it hears of the others. Null where none of them runs.
+     * Queries the members in the given directories, and returns null if none responds. The view of the leader with the
+     * newest term is preferred: a leader that is partitioned during a snapshot considers itself leader until it reaches
+     * the others again.
      */
     static @Nullable MembersView ask(final List<Path> directories) {
         MembersView best = null;
@@ -70,7 +71,7 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
             final ClusterMembership membership =
                     isRunning(directory) ? MembersQuery.ask(clusterDirectory(directory), QUERY_TIMEOUT_MS) : null;
             if (membership == null) {
-                // The leader still counts one that ended a moment ago.
+                // The leader still lists a member that has just exited as alive.
                 MemberFiles.livesIn(directory).ifPresent(member -> roles.put(member, SILENT));
             } else {
                 if (membership.leaderMemberId == MembersQuery.NO_LEADER) {
@@ -88,9 +89,10 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
     }
 
     /**
-     * What each member says when it is asked from afar. A leader that was deposed may not have heard of it yet: the newest term counts.
+     * Builds the view from the members' replies to remote probes. Only a leader of the newest term counts, because a
+     * replaced leader may not know it yet.
      *
-     * @param joining those that are known to join; they answer nobody.
+     * @param joining the members known to be joining, which do not reply to probes.
      */
     static MembersView of(final List<MemberAnswer> answers, final Set<Integer> joining) {
         final long newestTerm =
@@ -112,7 +114,7 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
         return new MembersView(leader, false, rows);
     }
 
-    /** Members of these directories that take part in an election, or wait until they may. */
+    /** Returns the IDs of the members in these directories that are in an election, or waiting to join one. */
     static Set<Integer> joining(final List<Path> directories) {
         return directories.stream()
                 .filter(directory -> isRunning(directory)
@@ -123,25 +125,25 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
                 .collect(Collectors.toSet());
     }
 
-    /** How clients name the members. */
+    /** Returns the {@code cluster:} channel with which clients connect to these members. */
     String channel() {
         return rows.stream()
                 .map(row -> row.member() + "=" + row.endpoint())
                 .collect(Collectors.joining(",", "cluster:", ""));
     }
 
-    /** Whether a member leads that is there. */
+    /** Returns whether there is a responsive leader. */
     boolean isLed() {
         return rows.stream().anyMatch(row -> row.role().equals(LEADER));
     }
 
-    /** Whether the cluster can count on all members. */
+    /** Returns whether every member is the leader or a follower. */
     boolean isWhole() {
         return rows.stream()
                 .allMatch(row -> row.role().equals(LEADER) || row.role().equals(FOLLOWER));
     }
 
-    /** What members are by their own word. */
+    /** Returns a copy in which the given roles, observed on the local members, override the reported ones. */
     private MembersView with(final Map<Integer, String> roles) {
         return new MembersView(
                 leader,
@@ -156,7 +158,7 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
                         .toList());
     }
 
-    /** Newest term of which it tells. */
+    /** Returns the newest term of any member, or -1 if none is known. */
     private long term() {
         return rows.stream()
                 .map(Row::term)
@@ -166,7 +168,7 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
                 .orElse(-1);
     }
 
-    /** Whether a member of these directories runs, be it that it answers nobody. */
+    /** Returns whether a member's process is running in any of these directories, even if it is unresponsive. */
     static boolean isAnyAlive(final List<Path> directories) {
         return directories.stream().anyMatch(MembersView::isAlive);
     }
@@ -175,12 +177,15 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
         return MediaDriverProcess.isAlive(MemberFiles.aeronDirectory(directory));
     }
 
-    /** Folder of a member's consensus module. */
+    /** Returns the directory of a member's consensus module. */
     static File clusterDirectory(final Path directory) {
         return directory.resolve(CLUSTER_DIRECTORY).toFile();
     }
 
-    /** Whether a member's media driver gives signs of life; one that was killed a moment ago still seems to, one that starts not yet. */
+    /**
+     * Returns whether a member's media driver has a recent heartbeat. This is still true just after a kill, and not yet
+     * true during startup.
+     */
     static boolean isRunning(final Path directory) {
         final File driver = new File(MemberFiles.aeronDirectory(directory));
         try {
@@ -205,7 +210,7 @@ record MembersView(int leader, boolean isByTheLeader, List<Row> rows) {
         return new MembersView(membership.leaderMemberId, isByTheLeader, rows);
     }
 
-    /** Null of a member that the leader has never heard of. */
+    /** Returns null for a negative value, which means that the member has never reported it. */
     private static @Nullable Long known(final long value) {
         return value < 0 ? null : value;
     }

@@ -9,11 +9,14 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.util.List;
 
-/** Addresses and ports of this machine. */
+/** Finds the local address at which cluster members can reach this machine. */
 final class OwnAddress {
     private OwnAddress() {}
 
-    /** The address that faces the first member whose name is known. Connecting a datagram socket sends nothing. */
+    /**
+     * Returns the local address on the route to the first member whose host name resolves. It connects a datagram
+     * socket, which sends no packet.
+     */
     static String facing(final List<MemberEndpoints.Member> members) {
         for (final MemberEndpoints.Member member : members) {
             final InetSocketAddress address = new InetSocketAddress(member.host(), member.port());

@@ -12,16 +12,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Configuration: what the cluster must agree on, and what this machine's programs are told. */
+/** {@code stowage config}: shows cluster and process settings, and changes cluster settings. */
 @Command(
         name = "config",
         description = "Configuration: show, describe, set, reset.",
         subcommands = {ShowConfig.class, DescribeConfig.class, ConfigCommand.SetKey.class, ConfigCommand.Reset.class})
 public final class ConfigCommand extends Group {
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public ConfigCommand() {}
 
-    /** A command on a setting of the cluster. */
+    /** The base of the commands that change one cluster setting. */
     abstract static class OneKey extends ActionCommand {
         @Parameters(
                 index = "0",
@@ -53,7 +53,7 @@ public final class ConfigCommand extends Group {
         }
     }
 
-    /** Takes a change back. */
+    /** Resets a cluster setting to its default. */
     @Command(name = "reset", description = "Reset a cluster setting to its default.")
     static final class Reset extends OneKey {
         @Override
@@ -69,7 +69,7 @@ public final class ConfigCommand extends Group {
         }
     }
 
-    /** Changes a key. */
+    /** Changes a cluster setting, and warns about a value that is probably a mistake. */
     @Command(name = "set", description = "Change a cluster setting.")
     static final class SetKey extends OneKey {
         @Parameters(

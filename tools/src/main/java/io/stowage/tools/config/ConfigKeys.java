@@ -15,11 +15,14 @@ import java.util.stream.Stream;
 import uk.co.real_logic.sbe.ir.Signal;
 import uk.co.real_logic.sbe.ir.Token;
 
-/** Keys of both kinds: settings that the whole cluster agrees on, and those of the configuration file. */
+/**
+ * Looks up the keys of cluster settings, which are stored in the log, and of process settings, which come from the
+ * configuration file.
+ */
 final class ConfigKeys {
     private ConfigKeys() {}
 
-    /** Names of all, as people write them. */
+    /** Returns the names of all cluster and process settings. */
     static List<String> names() {
         return Stream.concat(ClusterSetting.keys().stream().map(Enum::name), Key.paths().stream())
                 .toList();
@@ -32,7 +35,7 @@ final class ConfigKeys {
                 .findFirst();
     }
 
-    /** Also by its environment variable. */
+    /** Finds a process setting by its key or by the name of its environment variable. */
     static Optional<Key> ofFile(final String name) {
         final String wanted = name.strip();
         return Key.ofPath(wanted.toLowerCase(Locale.ROOT))
@@ -52,7 +55,7 @@ final class ConfigKeys {
         return Objects.requireNonNull(Setting.ofCode(key.value()), key.name());
     }
 
-    /** As the schema describes it. */
+    /** Returns a cluster setting's description from the SBE schema. */
     static String meaning(final ConfigKey key) {
         return SchemaIr.read().getType("ConfigKey").stream()
                 .filter(token ->
@@ -62,21 +65,21 @@ final class ConfigKeys {
                 .orElse("");
     }
 
-    /** For the shell. */
+    /** Shell completion for the keys of all settings. */
     static final class All extends Candidates {
         All() {
             super(names());
         }
     }
 
-    /** For the shell: what can be set. */
+    /** Shell completion for the keys of cluster settings. */
     static final class OfCluster extends Candidates {
         OfCluster() {
             super(ClusterSetting.keys().stream().map(Enum::name).toList());
         }
     }
 
-    /** For the shell: values that are names. */
+    /** Shell completion for symbolic values, such as {@code NODE}. */
     static final class Values extends Candidates {
         Values() {
             super(ClusterSetting.namedValues());

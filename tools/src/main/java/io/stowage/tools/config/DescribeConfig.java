@@ -28,7 +28,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** All about one key, whether the cluster agrees on it or a file holds it. */
+/**
+ * {@code stowage config describe}: shows the meaning, format, default and current value of one cluster or process
+ * setting.
+ */
 @Command(
         name = "describe",
         description = {
@@ -99,7 +102,7 @@ final class DescribeConfig implements Runnable {
                         "reset     stowage config reset " + key));
     }
 
-    /** Null: a server that does not know it yet. */
+    /** Queries the server for a setting's current value, and throws if the server does not have that setting. */
     private @Nullable Long ask(final ConfigKey key) {
         try (ServerConnection connection = connect.open();
                 BlockingOperator operator = connect.operator(connection)) {

@@ -17,26 +17,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What speaks against a value of the cluster's configuration that is allowed, and can hardly be meant. */
+/** Produces warnings about cluster settings whose values are valid but probably unintended. */
 final class SettingDoubts {
     private static final Pattern DECIMAL_SIZE = Pattern.compile("(.*[0-9]\\s*[kmgt])b\\s*", Pattern.CASE_INSENSITIVE);
 
     private static final long ALL_PPM = 1_000_000;
     private static final long HALF_PPM = ALL_PPM / 2;
 
-    /** With default settings: until a client notices that its leader is gone, finds the next one, and is heard there. */
+    /** The time that a client needs, with default settings, to detect a failed leader and reach the new one. */
     private static final long LEADER_CHANGE_MS = 10_000;
 
-    /** Several heartbeats of an extent manager. */
+    /** The shortest balance period that causes no warning: several heartbeats of an extent manager. */
     private static final long SHORT_PERIOD_MS = 10_000;
 
     private SettingDoubts() {}
 
     /**
-     * Looks at a value that was just set.
+     * Checks a value that was just set.
      *
-     * @param operator to ask for what the cluster holds.
-     * @return a clause for each doubt; none where there is nothing to say.
+     * @param operator used to query related settings and the cluster's state.
+     * @return one clause for each warning; empty if there are none.
      */
     static List<String> of(final ConfigKey key, final String text, final long value, final BlockingOperator operator) {
         final List<String> doubts = new ArrayList<>();
@@ -184,7 +184,10 @@ final class SettingDoubts {
         }
     }
 
-    /** Whoever wants nothing to be left may write 0, and whoever thinks of the share that is filled 90 %. */
+    /**
+     * Warns about two likely mistakes in the rebuild headroom limit: 0 intended as "none", and the share to fill, such
+     * as 90 %, given instead of the share to keep free.
+     */
     private static void addPrice(final List<String> doubts, final String text, final long value) {
         if (value == 0 && text.chars().anyMatch(Character::isDigit)) {
             doubts.add(

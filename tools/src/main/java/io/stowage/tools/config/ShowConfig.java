@@ -21,7 +21,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** What the cluster agrees on, or what this machine's programs are told and by whom. */
+/**
+ * {@code stowage config show}: lists the cluster settings, or this machine's process settings with the source of each
+ * value.
+ */
 @Command(name = "show", description = "Show the cluster settings, which are stored in the log.")
 final class ShowConfig implements Runnable {
     @Spec

@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import picocli.CommandLine.Option;
 
-/** A command that changes something on a server, and says what was done. */
+/** The base of the commands that change a server's state and print the result. */
 public abstract class ActionCommand extends ClientCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     protected ActionCommand() {}
 
     /**
-     * Tells how it ended.
+     * Prints a successful outcome and returns the exit code.
      *
-     * @param done one line for people, of what was done.
-     * @param more names and values for programs, beside result and position.
-     * @throws ToolException if it was refused.
+     * @param done the line to print as text output.
+     * @param more alternating names and values for the JSON output, in addition to result and position.
+     * @throws ToolException if the command was refused.
      */
     public final int tell(final Outcome outcome, final String done, final Object... more) {
         if (!outcome.isOk()) {
@@ -45,7 +45,7 @@ public abstract class ActionCommand extends ClientCommand {
         return json;
     }
 
-    /** Sends a command for each: the first refusal, or how the last one ended. */
+    /** Sends one command for each element in turn, and returns the first refusal or else the last outcome. */
     protected static <T> Outcome inTurn(
             final BlockingOperator operator, final List<T> all, final ToLongFunction<T> send) {
         Outcome outcome =

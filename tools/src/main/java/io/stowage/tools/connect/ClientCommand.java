@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A command that speaks to a server as an operator. */
+/** The base of the commands that connect to a server in the operator role. */
 public abstract class ClientCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -32,7 +32,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     private @Nullable ServerConnection opened;
     private boolean hasWarned;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     protected ClientCommand() {}
 
     @Override
@@ -63,31 +63,37 @@ public abstract class ClientCommand implements Callable<Integer> {
         return failure;
     }
 
-    /** The server gives no answer, and the command is about to fail. Finding out why takes seconds. */
+    /**
+     * Called before the command fails because the server does not respond. The diagnosis is lazy because it takes
+     * seconds.
+     */
     protected void onNoAnswer(final Supplier<Diagnosis> diagnosis) {}
 
-    /** Refuses wrong arguments before anybody is spoken to. */
+    /** Validates the arguments before connecting. */
     protected void check() {}
 
-    /** Does what the command is for. */
+    /** Runs the command and returns its exit code. */
     protected abstract int run(BlockingOperator operator);
 
-    /** The way to the server, while the command runs. */
+    /** Returns the connection to the server. Valid only while the command runs. */
     protected final ServerConnection connection() {
         return Objects.requireNonNull(opened, "the command does not run");
     }
 
-    /** The command line of this command. */
+    /** Returns this command's picocli model. */
     protected final CommandSpec spec() {
         return spec;
     }
 
-    /** Who to speak to. */
+    /** Returns the terminal for this command's input and output. */
     protected final Terminal terminal() {
         return Invocation.of(spec).terminal();
     }
 
-    /** What a diagnosis is made of. Each member is asked itself: the state of the cluster does not know who runs. */
+    /**
+     * Collects the input for a health diagnosis. Each member is probed directly, because the replicated state does not
+     * record which members are running.
+     */
     protected final Observation observe(final BlockingOperator operator) {
         final List<MemberAnswer> members = operator.leaderMember() == MemberAnswer.NONE
                 ? List.of()

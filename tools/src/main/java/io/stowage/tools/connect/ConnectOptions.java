@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Which server a command speaks to. A mixin. */
+/** A picocli mixin with the options that select and authenticate to a server. */
 public final class ConnectOptions {
     private static final double MAX_TIMEOUT_SECONDS = 3_600;
 
@@ -62,15 +62,15 @@ public final class ConnectOptions {
             description = "How long to wait for a session and for each answer. Default: 5.")
     private double timeoutSeconds = 5;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public ConnectOptions() {}
 
-    /** Where the data of this machine's server is. */
+    /** Returns the options that select the local data directory. */
     public DataDirectory directory() {
         return directory;
     }
 
-    /** How long to wait, nanoseconds. */
+    /** Returns the validated {@code --timeout} in nanoseconds. */
     public long timeoutNs() {
         if (!(timeoutSeconds > 0 && timeoutSeconds <= MAX_TIMEOUT_SECONDS)) {
             throw new ParameterException(
@@ -80,7 +80,7 @@ public final class ConnectOptions {
         return (long) (timeoutSeconds * TimeUnit.SECONDS.toNanos(1));
     }
 
-    /** Reaches the server: its media driver and channel; to be closed. */
+    /** Opens a connection to the selected server, which the caller must close. */
     public ServerConnection open() {
         final long timeoutNs = timeoutNs();
         final Path path = directory.ofServerOrMember();
@@ -99,40 +99,40 @@ public final class ConnectOptions {
                     secrets(path, settings),
                     clusterId == null ? own.clusterId() : clusterId);
         }
-        // A server of a named directory that ends just now must not lead to another one either.
+        // With an explicit --dir, never fall back to another server, even if this one is just exiting.
         final String server = told.isEmpty() && directory.isTold() ? Protocol.IPC_CHANNEL : told;
         return ServerConnection.open(
                 Target.choose(server, path, aeronDirectory), timeoutNs, secrets(path, settings), clusterId);
     }
 
-    /** Whether {@link #open} connects over TLS. */
+    /** Returns whether {@link #open} connects over TLS. */
     public boolean isTls() {
         return tls.isWanted() || Target.isTls(connect == null ? configured(settings()) : connect);
     }
 
-    /** The value of {@code --connect}; null without it. */
+    /** Returns the value of {@code --connect}, or null if it was not given. */
     public @Nullable String told() {
         return connect;
     }
 
-    /** Whether the command line itself names a server or asks for TLS, so that the members on this machine are not meant. */
+    /** Returns whether the command line names a server or requests TLS, in which case local members are ignored. */
     public boolean isRemote() {
         return connect != null || tls.isWanted();
     }
 
-    /** The configuration of this machine's server or member, or of a client. */
+    /** Loads the settings of the local server, member or client, with the {@code -D} overrides. */
     public Settings settings() {
         return Settings.load(
                 directory.configurationFile(directory.ofServerOrMember()),
                 Invocation.of(spec).overrides());
     }
 
-    /** Whether a server was named, for commands that also work without one: true with {@code --connect}. */
+    /** Returns whether {@code --connect} was given, for commands that also work without a server. */
     public boolean isTold() {
         return connect != null;
     }
 
-    /** Reaches the server as an operator. */
+    /** Opens an operator session on the connection. */
     public BlockingOperator operator(final ServerConnection connection) {
         final SessionContext session = connection.newSession(Role.OPERATOR);
         try {
@@ -142,7 +142,7 @@ public final class ConnectOptions {
         }
     }
 
-    /** Where the server or member of a data directory has its media driver. */
+    /** Returns the Aeron directory of the server or member that uses a data directory. */
     public static String aeronDirectory(final Path path, final Settings settings) {
         return Optional.of(settings.string(Key.MEDIA_AERON_DIRECTORY))
                 .filter(name -> !name.isEmpty())
@@ -150,10 +150,10 @@ public final class ConnectOptions {
     }
 
     /**
-     * The server that the configuration names, be it for clients or as the members of its own cluster.
+     * Returns the configured server: {@code client.connect}, or else the members in {@code cluster.members}.
      *
-     * @param settings of a client, a server or a member.
-     * @return as for {@code --connect}; empty: none.
+     * @param settings the settings of a client, server or member.
+     * @return a value in the format of {@code --connect}, or an empty string if neither is set.
      */
     public static String configured(final Settings settings) {
         final String server = settings.string(Key.CLIENT_CONNECT);

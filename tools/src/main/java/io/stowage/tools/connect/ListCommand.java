@@ -6,12 +6,12 @@ import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.OutputOptions;
 import picocli.CommandLine.Mixin;
 
-/** A command that shows something of a server: once or again and again, for people or for programs. */
+/** The base of the commands that query a server and print the result as text or JSON, once or with {@code --watch}. */
 public abstract class ListCommand extends ClientCommand {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     protected ListCommand() {}
 
     @Override
@@ -20,6 +20,6 @@ public abstract class ListCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** What to show. */
+    /** Queries the server and returns the page to print. */
     protected abstract Page page(BlockingOperator operator);
 }

@@ -10,16 +10,17 @@ import java.util.OptionalInt;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * A chunk, a node or a pool as a person named it. An id is taken as it is, and a name is looked up once a server is there to be asked.
+ * A command-line argument that identifies a chunk, node or pool by ID or by name. Names are resolved later, once the
+ * command is connected to a server.
  *
- * @param text as it was written.
- * @param id   if it is one.
+ * @param text the argument as typed.
+ * @param id its numeric value, if it is a number.
  */
 public record Named(String text, OptionalInt id) {
-    /** Of a parameter that was not given. */
+    /** The value of an argument that was not given. */
     public static final Named NONE = new Named("", OptionalInt.of(0));
 
-    /** Reads a name. */
+    /** Parses an ID or a name. */
     public static Named read(final String written) {
         final String text = written.strip();
         if (text.matches("[0-9]+([;|/\\s]+[0-9]+)+")) {
@@ -38,12 +39,12 @@ public record Named(String text, OptionalInt id) {
         }
     }
 
-    /** Finds a chunk. */
+    /** Resolves the argument to a chunk ID. */
     public int chunk(final BlockingOperator operator) {
         return id.orElseGet(() -> FleetSearch.chunk(Fleet.of(operator), text).chunk());
     }
 
-    /** Finds chunks. */
+    /** Resolves the arguments to chunk IDs, querying the server only if one is a name. */
     public static List<Integer> chunks(final List<Named> named, final BlockingOperator operator) {
         if (named.stream().allMatch(each -> each.id.isPresent())) {
             return named.stream().map(each -> each.id.orElseThrow()).toList();
@@ -55,27 +56,30 @@ public record Named(String text, OptionalInt id) {
                 .toList();
     }
 
-    /** Finds a node; its id. */
+    /** Resolves the argument to a node ID. */
     public int node(final BlockingOperator operator) {
         return id.orElseGet(() -> FleetSearch.node(new Fleet(List.of(), operator.nodes(), List.of()), text)
                 .node());
     }
 
-    /** Finds a pool. */
+    /** Resolves the argument to a pool ID, or 0 if it was not given. */
     public int pool(final BlockingOperator operator) {
-        // A pool may be called 2024.
+        // A number is looked up too, because a pool may have a name such as 2024.
         return text.isEmpty()
                 ? 0
                 : FleetSearch.pool(new Fleet(List.of(), List.of(), operator.pools()), text)
                         .pool();
     }
 
-    /** As in {@code 7} or {@code 7 (n3:10201)}: a question should name what the answer is about. */
+    /**
+     * Returns a label for prompts: the resolved ID, followed by the typed name if there was one, as in
+     * {@code 7 (n3:10201)}.
+     */
     public String with(final int found) {
         return id.isPresent() ? Integer.toString(found) : found + " (" + text + ')';
     }
 
-    /** The rows of chunks that must exist, each once. */
+    /** Resolves the arguments to distinct chunk rows, and throws if a chunk does not exist. */
     public static List<ChunkRow> rows(final Fleet fleet, final List<Named> named) {
         return named.stream()
                 .map(each -> each.id.isPresent()

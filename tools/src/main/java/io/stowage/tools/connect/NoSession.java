@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Diagnoses why a command got no session, with what this machine's data directory adds. */
+/** Diagnoses why a command could not open a session, by probing the members and reading the local data directory. */
 final class NoSession {
     private NoSession() {}
 
     /**
-     * Takes as long as a roll call.
+     * Returns the diagnosis. It waits for the members' replies to a probe, which can take seconds.
      *
-     * @param connection null where not even that could be opened.
+     * @param connection null if the connection could not be opened either.
      */
     static Diagnosis diagnose(
             final ConnectOptions options, final @Nullable ServerConnection connection, final String why) {
@@ -49,7 +49,10 @@ final class NoSession {
                 && MemberEndpoints.parse(members).equals(MemberEndpoints.parse(name.substring(name.indexOf(':') + 1)));
     }
 
-    /** Since when the cluster stands still, as the member of this machine has seen it. */
+    /**
+     * Describes how long the local member has been without a leader, or returns an empty string if it has recorded no
+     * such time.
+     */
     private static String note(final Path directory, final Settings settings) {
         final Instant since = LeaderWatch.noLeaderSince(ConnectOptions.aeronDirectory(directory, settings));
         if (since == null) {

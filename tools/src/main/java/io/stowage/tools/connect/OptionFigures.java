@@ -7,8 +7,9 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Reads the figures of all options and parameters as those of the configuration are read. What is below 0 is handed on: each option says
- * for itself what it wants. Decimal numbers are times, in seconds unless they have a unit.
+ * Picocli converters that parse numeric arguments with the same syntax as the configuration file. Negative numbers are
+ * passed through, because each option validates its own range. Arguments of type {@code double} are durations, in
+ * seconds unless they have a unit.
  */
 public final class OptionFigures {
     private OptionFigures() {}
@@ -23,9 +24,9 @@ public final class OptionFigures {
                 .registerConverter(double.class, text -> time(text, TimeUnit.SECONDS));
     }
 
-    /** For options that count in whole seconds; a part of one counts as one. */
+    /** Parses a duration into whole seconds, rounding up. */
     public static final class WholeSeconds implements ITypeConverter<Integer> {
-        /** Made by picocli. */
+        /** Instantiated by picocli. */
         public WholeSeconds() {}
 
         @Override
@@ -34,9 +35,9 @@ public final class OptionFigures {
         }
     }
 
-    /** For options that count in minutes. */
+    /** Parses a duration into minutes, which is also the default unit. */
     public static final class Minutes implements ITypeConverter<Double> {
-        /** Made by picocli. */
+        /** Instantiated by picocli. */
         public Minutes() {}
 
         @Override

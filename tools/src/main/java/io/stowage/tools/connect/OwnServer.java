@@ -12,14 +12,18 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server of a data directory that was named, where shared memory does not lead to it: it is another user's, in a container, or the directory is that of an
- * agent. Whoever else listens on this machine must not be taken for it.
+ * The UDP address of the server of an explicit {@code --dir} that cannot be reached through shared memory: it runs as
+ * another user or in a container, or the directory is an agent's. The cluster ID guards against connecting to a
+ * different server on this machine.
  *
- * @param endpoint  at which it would listen.
- * @param clusterId that it must have; null: the directory does not say.
+ * @param endpoint the address on which the server should listen.
+ * @param clusterId the expected cluster ID, or null if the directory does not record one.
  */
 record OwnServer(String endpoint, @Nullable UUID clusterId) {
-    /** Fails where the directory has a server that is known not to run. Leaves its lock alone: a look at that could keep the server from starting. */
+    /**
+     * Reads the address and cluster ID, and throws if the directory's server is known to be stopped. It does not test
+     * the directory lock, because that could prevent the server from starting.
+     */
     static OwnServer of(final Path directory, final String aeronDirectory, final Settings settings) {
         final boolean hasState = HostDirectory.hasServerState(directory);
         final MarkFile mark = hasState ? MarkFile.read(directory) : null;

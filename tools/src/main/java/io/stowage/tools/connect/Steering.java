@@ -5,14 +5,14 @@ import io.stowage.client.blocking.RulesStatus;
 import io.stowage.common.text.ToolException;
 import io.stowage.engine.state.RulesLevel;
 
-/** Balance, drains of sets and the stop check came with level 3 of the rules. */
+/** Checks that a server's feature level is high enough for a command. */
 public final class Steering {
     private Steering() {}
 
     /**
-     * Goes on only where the server knows them.
+     * Throws below feature level 3, which balancing, drains of chunk sets and the stop check require.
      *
-     * @param what as in {@code balance}.
+     * @param what the feature's name for the error message, such as {@code balance}.
      */
     public static void require(final BlockingQueries state, final String what) {
         final RulesStatus rules = state.rules();
@@ -26,7 +26,7 @@ public final class Steering {
         }
     }
 
-    /** Goes on only at a feature level that has the stop lock. */
+    /** Throws below feature level 4, which the stop lock requires. */
     public static void requireStopLock(final BlockingQueries state, final String what) {
         final int level = state.rules().level();
         if (level < RulesLevel.V0_4) {

@@ -6,12 +6,12 @@ import io.stowage.tools.cli.ListOptions;
 import io.stowage.tools.cli.Listing;
 import picocli.CommandLine.Mixin;
 
-/** A command that lists things of a server, of which people choose and sort. */
+/** The base of the commands that print a table with filter and sort options. */
 public abstract class TableCommand extends ListCommand {
     @Mixin
     private ListOptions chosen = new ListOptions();
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     protected TableCommand() {}
 
     @Override
@@ -19,6 +19,6 @@ public abstract class TableCommand extends ListCommand {
         return chosen.apply(listing(operator));
     }
 
-    /** What there is. */
+    /** Queries the server and returns all rows, before filtering and sorting. */
     protected abstract Listing<?> listing(BlockingOperator operator);
 }

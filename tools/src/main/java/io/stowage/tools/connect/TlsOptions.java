@@ -15,7 +15,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Whether a command speaks over TLS, and with which files. A mixin. */
+/** A picocli mixin with the options that enable TLS and name its files. */
 public final class TlsOptions {
     @Option(
             names = "--tls",
@@ -39,10 +39,13 @@ public final class TlsOptions {
             description = "Private key of the client certificate, unless it is in the same file.")
     private @Nullable Path key;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public TlsOptions() {}
 
-    /** Who names a file for TLS must not be served without it. */
+    /**
+     * Returns whether TLS was requested. Any TLS file option implies it, so that such a command never connects
+     * unencrypted.
+     */
     public boolean isWanted() {
         return isAskedFor || ca != null || certificate != null || key != null;
     }
@@ -50,7 +53,8 @@ public final class TlsOptions {
     /**
      * Prepares connections to the TLS listeners.
      *
-     * @param connect as given on the command line; null: those of the configuration, or else this machine's own listener.
+     * @param connect the value of {@code --connect}; if null, {@code client.connect} is used, or else this machine's
+     *     own listener.
      */
     public ServerConnection open(
             final @Nullable String connect,

@@ -10,7 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.agrona.concurrent.Agent;
 
-/** All chunks of the demo, driven by one thread: four zones, racks of four nodes, nodes of three chunks, sizes 1 : 2 : 4. */
+/**
+ * The demo's simulated chunks, all polled by one thread. They form up to four zones, with four nodes per rack, up to
+ * three chunks per node, and sizes in the ratio 1 : 2 : 4.
+ */
 final class ChunkFleet implements Agent {
     private static final int FEW_CHUNKS = 12;
     private static final int CHUNKS_PER_NODE = 3;

@@ -23,7 +23,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A generated fleet against an embedded server, with an oracle that knows the truth. */
+/**
+ * {@code stowage demo}: runs simulated chunks and extent managers against an embedded server, and checks the server's
+ * accounting against their actual usage.
+ */
 @Command(
         name = "demo",
         description =
@@ -56,7 +59,7 @@ public final class Demo implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Demo() {}
 
     @Override
@@ -69,7 +72,7 @@ public final class Demo implements Callable<Integer> {
         final Progress progress = new Progress(terminal);
         final Path directory = directory();
         final DemoReport report;
-        // Ctrl-C ends the work early; the comparison and the replay follow all the same.
+        // Ctrl-C ends the workload early, but the comparison and the replay still run.
         try (Running running = Running.until(null, spec.commandLine())) {
             report = run(directory, progress, running);
             terminal.line(json ? Json.line(report.json()) : report.text());

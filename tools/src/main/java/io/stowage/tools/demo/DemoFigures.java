@@ -2,7 +2,7 @@ package io.stowage.tools.demo;
 
 import org.HdrHistogram.Histogram;
 
-/** What the extent managers of the demo counted together. One thread. */
+/** The counters and latencies shared by all extent managers of the demo. Not thread-safe. */
 final class DemoFigures {
     private static final int SIGNIFICANT_DIGITS = 3;
 
@@ -55,12 +55,12 @@ final class DemoFigures {
         return refused;
     }
 
-    /** Requests whose answer never came. */
+    /** Returns the number of requests that never got a reply. */
     long unknown() {
         return unknown;
     }
 
-    /** Nominal bytes held on the CAPACITY tier. */
+    /** Returns the nominal bytes of all segments in the CAPACITY tier. */
     long capacityBytesHeld() {
         return capacityBytesHeld;
     }

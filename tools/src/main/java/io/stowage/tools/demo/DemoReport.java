@@ -7,20 +7,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came out.
+ * The results of a demo run.
  *
- * @param allocationsPerSecond while the fleet was at work.
- * @param p50Ns                round trip of an allocation.
- * @param p99Ns                round trip of an allocation.
- * @param maxNs                round trip of an allocation.
- * @param refused              requests refused, for want of space mostly.
- * @param overcommitted        chunks and tiers that were ever seen above their limit.
- * @param underCounted         chunks and tiers that were ever seen below the truth.
- * @param stateHash            of the server when it stopped.
- * @param replayMatches        whether a replay of the journal gives the same state.
- * @param commands             in the log.
- * @param checks               comparisons of all chunks while the fleet was at work.
- * @param difference           first difference from the truth after the end; empty for none.
+ * @param allocationsPerSecond the rate during the workload.
+ * @param p50Ns the median round trip of an allocation.
+ * @param p99Ns its 99th percentile.
+ * @param maxNs its maximum.
+ * @param refused the number of refused requests, mostly for lack of space.
+ * @param overcommitted the number of chunk tiers ever seen above their space limit.
+ * @param underCounted the number of chunk tiers for which the server ever counted less than the actual usage.
+ * @param stateHash the server's state hash when it stopped.
+ * @param replayMatches whether replaying the journal gives the same state.
+ * @param commands the number of commands in the log.
+ * @param checks how often all chunks were checked.
+ * @param difference the first mismatch between the server and the actual usage at the end; empty if there is none.
  */
 record DemoReport(
         long allocations,

@@ -23,7 +23,10 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.jspecify.annotations.Nullable;
 
-/** One run of the demo: server, fleet, quiescence, comparison, replay. */
+/**
+ * One run of the demo. It starts a server, runs the workload, waits for all reports, checks the accounting, and replays
+ * the journal.
+ */
 final class DemoRun {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long START_NS_PER_CHUNK = TimeUnit.MILLISECONDS.toNanos(50);
@@ -59,7 +62,7 @@ final class DemoRun {
         this.goesOn = goesOn;
     }
 
-    /** What the fleet left behind when the server was closed. */
+    /** The workload's results, which are read after the server is closed. */
     private record Outcome(EmFleet fleet, Oracle oracle, String difference) {}
 
     DemoReport run() {
@@ -137,7 +140,10 @@ final class DemoRun {
         }
     }
 
-    /** Short terms: hundreds of clients on one machine, with short messages each. */
+    /**
+     * Returns the server's configuration. Aeron's term buffers are small, because hundreds of clients share one machine
+     * and send only short messages.
+     */
     private StandaloneServer.Context context() {
         final StandaloneServer.Context context =
                 new StandaloneServer.Context().directory(directory).endpoint("").limits(Limits.defaults());
@@ -147,7 +153,7 @@ final class DemoRun {
         return context;
     }
 
-    /** Keeps the first error of the chunks' thread for the main one. */
+    /** Stores the first error of the chunks' thread, for the main thread to rethrow. */
     private static final class FirstError implements ErrorHandler {
         private volatile @Nullable Throwable first;
 

@@ -16,13 +16,13 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
-/** All extent managers of the demo, driven by the calling thread, and the looks of the oracle between their steps. */
+/** Runs the demo's extent managers on the calling thread, with the oracle's checks between their steps. */
 final class EmFleet implements AutoCloseable {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final double NS_PER_SECOND = 1e9;
 
-    /** Up to this fill almost everything is an allocation; above, as much goes as comes. */
+    /** Below this fill most operations are allocations; above it, allocations and frees are equally likely. */
     private static final double FILL_TARGET = 0.8;
 
     private static final double GROWING_SHARE = 0.9;
@@ -70,7 +70,9 @@ final class EmFleet implements AutoCloseable {
         await("not every extent manager came up", () -> ems.stream().allMatch(SimulatedEm::isReady));
     }
 
-    /** Allocates and removes for a time, or until it is told to stop, with a look at everything now and then. */
+    /**
+     * Allocates and frees extents for the given time or until stopped, checking the server's accounting periodically.
+     */
     void work(final double seconds, final BooleanSupplier goesOn) {
         final long startNs = System.nanoTime();
         final long lengthNs = (long) (seconds * NS_PER_SECOND);
@@ -96,7 +98,10 @@ final class EmFleet implements AutoCloseable {
         oracle.check();
     }
 
-    /** Waits until all is answered, reported and measured; says what still differs from the truth after a while. */
+    /**
+     * Waits until all requests, reports and measurements are complete. Returns the first mismatch with the actual usage
+     * that remains at the timeout, or an empty string.
+     */
     String settle() {
         await("not every request was answered", () -> ems.stream().allMatch(SimulatedEm::isQuiet));
         ems.forEach(SimulatedEm::report);

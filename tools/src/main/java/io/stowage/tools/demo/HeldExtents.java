@@ -5,7 +5,7 @@ import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
 import java.util.Arrays;
 
-/** The extent table of a simulated extent manager: which replicas lie where, and what was written to them. */
+/** The extent table of a simulated extent manager, with each extent's replica locations and written bytes. */
 final class HeldExtents {
     static final int REPLICAS = 3;
 
@@ -25,7 +25,7 @@ final class HeldExtents {
         return count;
     }
 
-    /** Takes an extent into the table, and its segments into the truth. */
+    /** Adds an extent to the table, and its segments to the chunks' actual usage. */
     void add(final int spaceClass, final long version, final int[] replicas, final long nominal, final long written) {
         if (count == versions.length) {
             grow();
@@ -38,7 +38,9 @@ final class HeldExtents {
         count++;
     }
 
-    /** Takes the segments of an extent out of the truth, the extent staying in the table until it is dropped. */
+    /**
+     * Subtracts an extent's segments from the chunks' actual usage. The extent stays in the table until {@link #drop}.
+     */
     void removeTruth(final int index, final long nominal) {
         for (int i = index * REPLICAS; i < (index + 1) * REPLICAS; i++) {
             final TierTruth tier = truth.of(chunks[i], SpaceClass.tier(classes[index]));
@@ -50,7 +52,7 @@ final class HeldExtents {
         }
     }
 
-    /** Puts the segments of an extent into the truth, also again, where its removal could not be sent. */
+    /** Adds an extent's segments to the chunks' actual usage. Also used to undo a removal that could not be sent. */
     void addTruth(final int index, final long nominal) {
         for (int i = index * REPLICAS; i < (index + 1) * REPLICAS; i++) {
             final TierTruth tier = truth.of(chunks[i], SpaceClass.tier(classes[index]));
@@ -62,7 +64,7 @@ final class HeldExtents {
         }
     }
 
-    /** Drops an extent from the table; the last one takes its place. */
+    /** Removes an extent from the table, and moves the last extent to its index. */
     void drop(final int index) {
         count--;
         classes[index] = classes[count];
@@ -80,7 +82,10 @@ final class HeldExtents {
         return versions[index];
     }
 
-    /** All chunks of all extents, {@link #REPLICAS} each, those of an extent from {@code index * REPLICAS} on. */
+    /**
+     * Returns the backing array of chunk IDs. An extent has {@link #REPLICAS} entries, starting at
+     * {@code index * REPLICAS}.
+     */
     int[] chunks() {
         return chunks;
     }

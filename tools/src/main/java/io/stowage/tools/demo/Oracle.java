@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Compares what the server counts with the truth. To be asked by the extent managers' thread: while it asks, no table changes, so
- * that the server may count more than there is (grants on their way) and never less.
+ * Compares the server's space accounting with the simulated chunks' actual usage. It must run on the extent managers'
+ * thread, so that no extent table changes during a check. The server may then count more than the actual usage (grants
+ * in flight), but never less.
  */
 final class Oracle {
     private static final long PPM = 1_000_000;
@@ -32,7 +33,7 @@ final class Oracle {
                 .value();
     }
 
-    /** Looks at every chunk and tier once. */
+    /** Checks each tier of each chunk for overcommitment and undercounting. */
     void check() {
         checks++;
         final List<SpaceRow> rows = operator.space();
@@ -40,7 +41,7 @@ final class Oracle {
             final String name = row.chunk() + "/" + row.tier();
             final SimulatedChunk chunk = truth.chunk(row.chunk());
             final long capacity = chunk.capacityBytes(row.tier());
-            // Asked after the view was taken: a measurement in between only lowers what must be counted.
+            // Read after the query: a measurement in between can only lower the minimum.
             final long leastBytes = chunk.truth(row.tier()).leastBytes();
             if (promised(row, leastBytes) > capacity - capacity * headroomPpm / PPM) {
                 overcommitted.add(name);
@@ -52,15 +53,19 @@ final class Oracle {
     }
 
     /**
-     * What is certainly promised: what lies in the tables, and all that is thick. Not simply what is counted as allocated: a thin
-     * segment that was measured counts twice, by its measured and its nominal bytes, until a report and a fence prove that the
-     * measurement covers it. That caution may pass the limit, a promise may not.
+     * Returns a lower bound on the promised space: the actual usage, or all thick space if that is more. The server's
+     * allocated bytes cannot be used, because a thin segment counts both as measured and as nominal until a report and
+     * a fence prove that the measurement covers it. That conservative figure may exceed the limit; promised space must
+     * not.
      */
     private static long promised(final SpaceRow row, final long leastBytes) {
         return Math.max(leastBytes, row.thick() + row.thickPending() + row.thickRx());
     }
 
-    /** Whether the view equals the truth term by term, with no reservation left. */
+    /**
+     * Describes the first mismatch between the server's accounting and the actual usage. Returns an empty string if all
+     * categories match and no reservation is left.
+     */
     String firstDifference() {
         int seen = 0;
         for (final SpaceRow row : operator.space()) {

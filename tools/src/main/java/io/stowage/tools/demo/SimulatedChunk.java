@@ -9,7 +9,10 @@ import io.stowage.client.chunk.ChunkState;
 import io.stowage.codecs.Tier;
 import java.util.Optional;
 
-/** A chunk without a disk: the real client, with figures of the truth. Belongs to the chunks' thread, its truth to both. */
+/**
+ * A chunk without a disk: a real chunk client that reports simulated usage. It is polled by the chunks' thread, and
+ * shares its usage counters with the extent managers' thread.
+ */
 final class SimulatedChunk implements AutoCloseable {
     private final ChunkClient client;
     private final long capacityBytes;
@@ -39,12 +42,12 @@ final class SimulatedChunk implements AutoCloseable {
         return work;
     }
 
-    /** Seen from any thread. */
+    /** Returns whether the client was alive at its last poll. Safe to call from any thread. */
     boolean isAlive() {
         return alive;
     }
 
-    /** Settled once it is alive. */
+    /** Returns the chunk ID, which is valid once the chunk is alive. */
     int id() {
         return client.chunk();
     }
@@ -57,7 +60,7 @@ final class SimulatedChunk implements AutoCloseable {
         return tier == Tier.CAPACITY ? capacity : performance;
     }
 
-    /** Empty where the chunk does not offer the tier. */
+    /** Returns the actual usage of a tier, or empty if the chunk does not offer it. */
     Optional<TierTruth> offered(final Tier tier) {
         return capacityBytes(tier) > 0 ? Optional.of(truth(tier)) : Optional.empty();
     }

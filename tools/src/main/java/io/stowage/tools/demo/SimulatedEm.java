@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * An extent manager that allocates, writes, and removes at random: the real client and its ledger, with an extent table of its own
- * beside it. Belongs to the extent managers' thread.
+ * An extent manager that randomly allocates, writes and frees extents. It uses the real client and its ledger, and
+ * keeps its own extent table. Confined to the extent managers' thread.
  */
 final class SimulatedEm implements AutoCloseable {
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -30,7 +30,7 @@ final class SimulatedEm implements AutoCloseable {
     private static final double THIN_SHARE = 0.4;
     private static final double PERFORMANCE_SHARE = 0.01;
     private static final double FREE_AT_ONCE_SHARE = 0.5;
-    /** Frees after a refusal, so that a full fleet does not only refuse. */
+    /** The number of extents freed after a refusal, so that a full cluster does not refuse every request. */
     private static final int FREES_AFTER_REFUSAL = 4;
 
     private static final long MISSING = -1;
@@ -65,7 +65,10 @@ final class SimulatedEm implements AutoCloseable {
         return client.isReady();
     }
 
-    /** Sends what the window has room for: allocations with a likelihood, removals otherwise. */
+    /**
+     * Performs operations until the window of in-flight requests is full, and returns their number. Each is an
+     * allocation with probability {@code allocationShare}, and otherwise a removal.
+     */
     int act(final double allocationShare) {
         int sent = 0;
         while (client.isReady() && client.protocol().requestsInFlight() < WINDOW) {
@@ -79,7 +82,10 @@ final class SimulatedEm implements AutoCloseable {
         return sent;
     }
 
-    /** Nothing is in flight and everything is reported, once {@link #report} was called. */
+    /**
+     * Returns whether no request or report is in flight. After {@link #report}, this means that everything has been
+     * reported.
+     */
     boolean isSettled() {
         return client.isReady()
                 && client.protocol().requestsInFlight() == 0
@@ -90,7 +96,7 @@ final class SimulatedEm implements AutoCloseable {
         client.reportSpace();
     }
 
-    /** Allocations that were sent and not answered yet. */
+    /** Returns the number of allocation requests that await a reply. */
     int allocationsInFlight() {
         return sentNs.size();
     }
@@ -124,7 +130,7 @@ final class SimulatedEm implements AutoCloseable {
         final int spaceClass = held.spaceClass(index);
         final int first = index * HeldExtents.REPLICAS;
         final long nominal = client.protocol().extentBytes();
-        // First out of the truth: the server may act on the message before this call returns.
+        // Update the actual usage first: the server may act on the message before this call returns.
         held.removeTruth(index, nominal);
         final boolean atOnce = client.ledger().isOpen(held.version(index)) && random.nextDouble() < FREE_AT_ONCE_SHARE;
         if (atOnce) {
@@ -217,7 +223,7 @@ final class SimulatedEm implements AutoCloseable {
             }
         }
 
-        /** Some of the blocks of a thin segment are written, in whole blocks. */
+        /** Returns a random number of written bytes for a thin segment, in whole blocks. */
         private long written(final long nominal) {
             final long block = client.protocol().thinBlockBytes();
             return random.nextLong(nominal / block + 1) * block;

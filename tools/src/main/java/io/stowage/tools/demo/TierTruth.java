@@ -1,8 +1,8 @@
 package io.stowage.tools.demo;
 
 /**
- * What really lies on one tier of one chunk, as only the demo can know: told by the extent managers when their tables change, and
- * measured by the chunk. Thread-safe, for those are two threads.
+ * The actual usage (ground truth) of one tier of a simulated chunk. It is thread-safe, because the extent managers
+ * update it on one thread and the chunk measures it on another.
  */
 final class TierTruth {
     private long thickBytes;
@@ -22,7 +22,9 @@ final class TierTruth {
         thickBytes -= bytes;
     }
 
-    /** A thin segment is there; returns the number of measurements before it, to be told when it goes. */
+    /**
+     * Adds a thin segment. Returns the current measurement count, which must be passed to {@link #removeThin} later.
+     */
     synchronized long addThin(final long nominalBytes, final long writtenBytes) {
         thinNominalBytes += nominalBytes;
         unmeasuredNominalBytes += nominalBytes;
@@ -40,7 +42,7 @@ final class TierTruth {
         }
     }
 
-    /** The chunk measures its thin segments. */
+    /** Marks all thin segments as measured, and returns their written bytes. */
     synchronized long measure() {
         measuredBytes += unmeasuredWrittenBytes;
         unmeasuredWrittenBytes = 0;
@@ -49,7 +51,10 @@ final class TierTruth {
         return measuredBytes;
     }
 
-    /** What must be counted at least: nominal bytes until a segment was measured once, and its measured bytes from then on. */
+    /**
+     * Returns the minimum that the server must count as allocated: all thick bytes, plus each thin segment's nominal
+     * size before its first measurement and its written bytes afterwards.
+     */
     synchronized long leastBytes() {
         return thickBytes + measuredBytes + unmeasuredNominalBytes;
     }

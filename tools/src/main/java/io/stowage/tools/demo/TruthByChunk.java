@@ -4,7 +4,10 @@ import io.stowage.codecs.Tier;
 import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
 
-/** Finds the truth of a chunk by the id that the server gave it. Made once all chunks are registered; read-only from then on. */
+/**
+ * Maps server-assigned chunk IDs to the simulated chunks and their actual usage. It is built once all chunks are
+ * registered, and the mapping never changes.
+ */
 final class TruthByChunk {
     private final Int2ObjectHashMap<SimulatedChunk> byId = new Int2ObjectHashMap<>();
 

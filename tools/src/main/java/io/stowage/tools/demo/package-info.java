@@ -1,4 +1,7 @@
-/** A generated fleet of real clients against an embedded server, with an oracle that knows the truth. */
+/**
+ * {@code stowage demo}: runs a simulated workload with real clients against an embedded server, and checks the server's
+ * accounting.
+ */
 @NullMarked
 package io.stowage.tools.demo;
 

@@ -32,8 +32,9 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * Empties a set of chunks: asks for the {@link DrainContract}, marks all as leaving, and waits for the extent managers. How far it is stands in the cluster's state
- * alone, so a command may be broken off and run again.
+ * Drains a set of chunks: checks feasibility with a {@link DrainContract}, marks the chunks REMOVING, and waits for the
+ * extent managers to empty them. All progress is stored in the cluster's state, so the command can be interrupted and
+ * run again.
  */
 public final class Drain {
     private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -52,7 +53,7 @@ public final class Drain {
     private List<?> holders = List.of();
     private List<?> blockers = List.of();
 
-    /** @param forgets each chunk once it is empty; else all stay registered, and leaving. */
+    /** @param forgets whether to unregister each chunk once it is empty; otherwise the chunks stay REMOVING. */
     public Drain(
             final BlockingOperator operator,
             final Terminal terminal,
@@ -70,13 +71,16 @@ public final class Drain {
         startBytes = contract.startBytes();
     }
 
-    /** As in {@code chunks 3, 4}. */
+    /** Formats chunk IDs, as in {@code chunks 3, 4}. */
     public static String names(final List<ChunkRow> chunks) {
         return (chunks.size() == 1 ? "chunk " : "chunks ")
                 + chunks.stream().map(chunk -> Integer.toString(chunk.chunk())).collect(Collectors.joining(", "));
     }
 
-    /** Tells the contract, and what a drain that has begun waits for; changes nothing. Returns the exit status. */
+    /**
+     * Prints the drain's feasibility and cost, and what a running drain is waiting for, without changing anything.
+     * Returns the exit code.
+     */
     public int preview(final ActionCommand command) {
         final Lines lines = new Lines();
         contract.addTo(lines);
@@ -110,10 +114,10 @@ public final class Drain {
     }
 
     /**
-     * Checks, asks, starts, and waits unless told not to.
+     * Checks feasibility, prompts for confirmation, starts the drain, and waits unless {@code --no-wait} is given.
      *
-     * @param question what will be done; what that takes is added.
-     * @param shows    the whole contract first.
+     * @param question the confirmation prompt.
+     * @param shows whether to print the full estimate first; otherwise a summary is appended to the prompt.
      */
     public void run(
             final String question, final Confirmation confirmation, final DrainOptions options, final boolean shows) {
@@ -134,13 +138,13 @@ public final class Drain {
         if (!inUse.isEmpty()) {
             warn();
         }
-        // To look at a drain again changes nothing.
+        // Resuming the wait for a running drain changes nothing, and so needs no confirmation.
         if (forgets || !inUse.isEmpty() || !silent.isEmpty()) {
             confirmation.require(question
                     + (shows ? "" : contract.brief())
                     + (silent.isEmpty() ? "" : " Unresponsive, and will be declared lost: " + names(silent) + '.'));
         }
-        // Declared lost first: else a move from it would begin that cannot end.
+        // Declare unresponsive chunks lost first; otherwise moves from them would start and never finish.
         silent.forEach(chunk ->
                 require(operator.command(() -> operator.client().declareLost(chunk.chunk())), Reason.NOT_DISCONNECTED));
         inUse.stream()
@@ -150,7 +154,10 @@ public final class Drain {
         await(options.waits());
     }
 
-    /** At once, so that none takes what leaves another; one by one where the server does not know that command. */
+    /**
+     * Marks the chunks REMOVING in one command, so that none receives segments from another. Falls back to one command
+     * per chunk if the server refuses that.
+     */
     private void mark(final List<Integer> set) {
         if (set.size() > 1) {
             final Outcome together = operator.command(() -> operator.client().removeChunks(set));
@@ -171,13 +178,13 @@ public final class Drain {
         return new Outcome(ResultCode.OK, Reason.NONE, 0, 0, position);
     }
 
-    /** For people, where it is not done. */
+    /** Returns the message for an unfinished drain: what it is waiting for, and its progress. */
     public String unfinished(final String head) {
         return head + ": " + waitsFor + (contract.leftBytes() == 0 ? "" : "; " + progress())
                 + "; run the same command again to resume";
     }
 
-    /** Names and values for programs. */
+    /** Returns the drain's status as alternating names and values for JSON output. */
     public Object[] json(final String subject, final Object id) {
         return new Object[] {
             subject,
@@ -203,14 +210,14 @@ public final class Drain {
         };
     }
 
-    /** Of all that speaks against it. */
+    /** Prints a warning for each obstacle to the drain and each risk of it. */
     public void warn() {
         Stream.of(PoolWithout.warnings(operator, left), contract.lack().stream().toList(), contract.warnings())
                 .flatMap(List::stream)
                 .forEach(warning -> terminal.error("warning: " + warning));
     }
 
-    /** Sentences for a question. */
+    /** Returns a short summary of the drain's cost for a confirmation prompt. */
     public String brief() {
         return contract.brief();
     }
@@ -245,7 +252,7 @@ public final class Drain {
                 if (terminal.isScreen() || !waitsFor.equals(said)) {
                     said = waitsFor;
                     final String line = contract.leftBytes() == 0 ? waitsFor : progress() + "; " + waitsFor;
-                    // A line that wraps cannot be replaced.
+                    // Truncated, because a wrapped line cannot be overwritten.
                     progress.say(line.substring(
                             0, Math.min(line.length(), terminal.look().width() - 1)));
                 }
@@ -257,10 +264,13 @@ public final class Drain {
         }
     }
 
-    /** Finds out how far it is: what no waiting mends. */
+    /**
+     * Updates the drain's progress, unregistering empty chunks if requested. Returns remedies for the blockers that
+     * waiting will not resolve.
+     */
     private List<String> look() {
         final List<Integer> owing = operator.emsThatOweReports();
-        // A chunk that seems empty may hold what they have not told yet.
+        // A chunk that seems empty may hold segments that these extent managers have not reported yet.
         final String refusal = owing.isEmpty()
                 ? forgets ? forgetEmpty() : refusedReport()
                 : "waiting for a full report of extent manager " + owing.getFirst();
@@ -287,7 +297,7 @@ public final class Drain {
                 .orElse("");
     }
 
-    /** Somebody else may have forgotten a chunk meanwhile, or taken it back. */
+    /** Stops tracking chunks that another operator has unregistered, and throws if a removal was cancelled. */
     private void requireLeaving() {
         final List<ChunkRow> known = operator.chunks().stream()
                 .filter(chunk -> left.contains(chunk.chunk()))
@@ -305,7 +315,10 @@ public final class Drain {
                 "the removal of chunk " + chunk + " was cancelled elsewhere; run this command again to remove it");
     }
 
-    /** The server alone knows when nothing is left, and refuses until then: returns its last refusal. */
+    /**
+     * Tries to unregister each remaining chunk, which the server refuses until the chunk is empty. Returns the last
+     * refusal, or an empty string.
+     */
     private String forgetEmpty() {
         String refusal = "";
         for (final int chunk : List.copyOf(left)) {

@@ -16,14 +16,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Emptying a set of chunks, which stay registered. */
+/**
+ * {@code stowage node drain} and {@code stowage chunk drain}, which empty a set of chunks but leave them registered.
+ */
 public final class DrainCommands {
     private static final String AGAIN =
             "You can interrupt this; the same command resumes it, and --dry-run shows its progress.";
 
     private DrainCommands() {}
 
-    /** What nodes and chunks have in common. */
+    /** The options and logic shared by the node and chunk variants. */
     abstract static class OfSet extends ActionCommand {
         @Mixin
         private Confirmation confirmation = new Confirmation();
@@ -44,7 +46,11 @@ public final class DrainCommands {
             }
         }
 
-        /** @param next the command that forgets them. */
+        /**
+         * Runs, previews or cancels the drain, and returns the exit code.
+         *
+         * @param next the command that unregisters the chunks afterwards, for use in messages.
+         */
         final int drain(
                 final BlockingOperator operator,
                 final Fleet fleet,
@@ -87,7 +93,7 @@ public final class DrainCommands {
         }
     }
 
-    /** Of nodes and racks. */
+    /** Drains all chunks of the selected nodes, racks or zones. */
     @Command(
             name = "drain",
             description = {"Drain nodes or racks as one set. They stay registered until 'node remove'.", AGAIN})
@@ -108,7 +114,7 @@ public final class DrainCommands {
         }
     }
 
-    /** Of single chunks. */
+    /** Drains individually named chunks. */
     @Command(
             name = "drain",
             description = {"Drain chunks as one set. They stay registered until 'chunk complete-removal'.", AGAIN})

@@ -2,7 +2,7 @@ package io.stowage.tools.drain;
 
 import picocli.CommandLine.Option;
 
-/** The options of commands that empty chunks. A mixin. */
+/** A picocli mixin with the options of the commands that drain chunks. */
 public final class DrainOptions {
     @Option(
             names = "--no-wait",
@@ -17,7 +17,9 @@ public final class DrainOptions {
             description = "Only show feasibility, cost and progress. Exits with 4 if removal is not possible.")
     private boolean dryRun;
 
-    /** For a command that has options of its own. */
+    /**
+     * Creates options that wait for the drain, for a command that declares its own flags instead of using this mixin.
+     */
     public static DrainOptions waiting(final boolean isForced, final boolean isDryRun) {
         final DrainOptions options = new DrainOptions();
         options.force = isForced;

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** A set of nodes, by their names, racks and zones. A mixin. */
+/** A picocli mixin that selects nodes by name, rack or zone. */
 public final class NodeChoice {
     @Parameters(paramLabel = "NODE", arity = "0..*", split = ",", description = "Nodes: id, name or IP.")
     private List<Named> named = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class NodeChoice {
         }
     }
 
-    /** In the order of their ids. */
+    /** Returns the selected nodes, ordered by ID. */
     List<NodeRow> nodes(final Fleet fleet) {
         return Stream.of(
                         named.stream().map(each -> node(fleet, each)),
@@ -57,7 +57,7 @@ public final class NodeChoice {
                 .toList();
     }
 
-    /** In the order of their ids. */
+    /** Returns the chunks of the selected nodes, ordered by ID. */
     public List<ChunkRow> chunks(final Fleet fleet) {
         final Set<Integer> ids = nodes(fleet).stream().map(NodeRow::node).collect(Collectors.toSet());
         return fleet.chunks().stream()
@@ -66,7 +66,10 @@ public final class NodeChoice {
                 .toList();
     }
 
-    /** A single rack or zone goes to the server by its id, so it may have any number of nodes. */
+    /**
+     * Returns the selected nodes for a stop check. A single rack or zone is sent by its domain ID, and so may have any
+     * number of nodes.
+     */
     public StopSet stopSet(final BlockingQueries state) {
         final List<NodeRow> nodes = nodes(Fleet.of(state));
         if (!named.isEmpty() || racks.size() + zones.size() != 1) {
@@ -77,7 +80,7 @@ public final class NodeChoice {
                 state.topology(), racks.isEmpty() ? List.of(any.zone()) : List.of(any.zone(), any.rack()), nodes);
     }
 
-    /** As in {@code n1, n2}. */
+    /** Formats the selected nodes' names, as in {@code n1, n2}. */
     String names(final Fleet fleet) {
         return Lines.some(
                 nodes(fleet).stream().map(node -> fleet.nodeName(node.node())).toList());

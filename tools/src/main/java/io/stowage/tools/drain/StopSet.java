@@ -11,14 +11,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Nodes that stop together.
+ * A set of nodes that are to be stopped together.
  *
- * @param domain id of the zone, rack or brick that consists of exactly these nodes; 0: the server gets them as a list.
+ * @param domain the ID of the zone, rack or brick that consists of exactly these nodes, or 0 to send them to the server
+ *     as a list.
  */
 public record StopSet(int domain, List<NodeRow> nodes) {
     public static final StopSet EMPTY = new StopSet(0, List.of());
 
-    /** The nodes of the domain with a path such as {@code [zone, rack]}. */
+    /** Creates the set for the failure domain with a path such as {@code [zone, rack]}. */
     public static StopSet ofDomain(final List<DomainRow> topology, final List<String> path, final List<NodeRow> nodes) {
         int id = 0;
         for (final String name : path) {
@@ -43,12 +44,15 @@ public record StopSet(int domain, List<NodeRow> nodes) {
                 .toList();
     }
 
-    /** Whether these seem to be the nodes that a lock holds. The server reports only their number. */
+    /**
+     * Returns whether these appear to be the nodes of a stop lock. This is a heuristic, because the server reports only
+     * their number.
+     */
     public boolean isHeldBy(final StopLock lock) {
         return lock.nodes() == nodes.size() && nodes.stream().allMatch(NodeRow::maintenance);
     }
 
-    /** As in {@code n1, n2}. */
+    /** Formats the nodes' names, as in {@code n1, n2}. */
     public String names() {
         return Lines.some(nodes.stream()
                 .map(node -> node.name().isEmpty() ? node.dataIp() : node.name())

@@ -29,16 +29,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Extent managers. */
+/** {@code stowage em}: lists and removes extent managers. */
 @Command(
         name = "em",
         description = "Extent managers: list, show, slots, remove.",
         subcommands = {EmCommand.ListEms.class, EmCommand.Show.class, EmCommand.Slots.class, EmCommand.Remove.class})
 public final class EmCommand extends Group {
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public EmCommand() {}
 
-    /** Empty below feature level 4. */
+    /** Returns the state of each extent manager's spread report, by ID. The map is empty below feature level 4. */
     private static Map<Integer, SpreadReporterRow> spreadReports(final BlockingQueries operator) {
         return DataSafety.reporters(operator).stream()
                 .collect(Collectors.toMap(SpreadReporterRow::em, report -> report));
@@ -89,7 +89,7 @@ public final class EmCommand extends Group {
                 "no extent managers yet; 'stowage alloc' acts as one");
     }
 
-    /** All extent managers. */
+    /** Lists all extent managers. */
     @Command(name = "list", description = "List all extent managers.")
     static final class ListEms extends TableCommand {
         @Override
@@ -98,7 +98,7 @@ public final class EmCommand extends Group {
         }
     }
 
-    /** One extent manager and its reservations. */
+    /** Shows one extent manager and its reservations. */
     @Command(name = "show", description = "Show one extent manager, its prefetched space and its open reservations.")
     static final class Show extends ListCommand {
         @Parameters(paramLabel = "EM", description = "Extent manager id.")
@@ -123,7 +123,7 @@ public final class EmCommand extends Group {
         }
     }
 
-    /** What each one runs, and waits for. */
+    /** Lists each extent manager's running copies, and those that wait for a slot or for space. */
     @Command(
             name = "slots",
             description = "Show what each extent manager runs on the chunks, and what waits for a free slot there.")
@@ -158,7 +158,7 @@ public final class EmCommand extends Group {
                 "no open reservations");
     }
 
-    /** Forgets an extent manager. */
+    /** Unregisters an extent manager and releases its space. */
     @Command(name = "remove", description = "Unregister an extent manager and release all its space.")
     static final class Remove extends ActionCommand {
         @Parameters(paramLabel = "EM", description = "Extent manager id.")

@@ -1,4 +1,4 @@
-/** {@code stowage em}: extent managers. */
+/** {@code stowage em}: lists and removes extent managers. */
 @NullMarked
 package io.stowage.tools.em;
 

@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Distinct errors of a server, running or not. */
+/** {@code stowage errors}: lists the distinct errors in a server's error log. The server need not be running. */
 @Command(
         name = "errors",
         description =
@@ -40,16 +40,16 @@ public final class ErrorsCommand implements Runnable {
     @Option(names = "--previous", description = "List the errors of the previous run.")
     private boolean previous;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public ErrorsCommand() {}
 
     /**
-     * A kind of error.
+     * One distinct error.
      *
-     * @param count   how often it came.
-     * @param firstMs when it came first, milliseconds since 1970.
-     * @param lastMs  when it came last.
-     * @param trace   message and stack.
+     * @param count the number of occurrences.
+     * @param firstMs the time of the first occurrence, in milliseconds since 1970.
+     * @param lastMs the time of the last occurrence.
+     * @param trace the message and stack trace.
      */
     private record Row(int count, long firstMs, long lastMs, String trace) {
         String message() {

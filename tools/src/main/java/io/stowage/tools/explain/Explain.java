@@ -34,7 +34,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Why a reservation got its chunks, or got none. */
+/**
+ * {@code stowage explain}: replays the journal to show why a reservation was placed on its chunks, or why it was
+ * refused.
+ */
 @Command(
         name = "explain",
         description = {
@@ -92,7 +95,7 @@ public final class Explain implements Runnable {
     @Option(names = "--json", description = "Print JSON, with exact bytes and times in milliseconds since 1970.")
     private boolean json;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Explain() {}
 
     @Override
@@ -141,7 +144,7 @@ public final class Explain implements Runnable {
                 : choice(found, history.results(found));
     }
 
-    /** One of several requests under one version, and how it ended. */
+    /** One of several requests with the same space version, and its result. */
     private record Choice(Reservation request, ResultCode result) {}
 
     private static Page choice(final List<Reservation> found, final List<ResultCode> results) {

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An explanation for people who have never seen the code. */
+/** Formats the explanation of a placement decision as text for operators. */
 final class ExplanationText {
     private static final int WIDTH = 112;
     private static final int MAX_ROWS = 20;
@@ -44,10 +44,10 @@ final class ExplanationText {
     }
 
     /**
-     * The page.
+     * Returns the text of an explanation.
      *
-     * @param number of the item that is told in full, from 0.
-     * @param extent of it that is told in full, from 0; {@link #NO_EXTENT}: the usual one.
+     * @param number the index of the item to show in detail, from 0.
+     * @param extent the index of its extent to show in detail, from 0, or {@link #NO_EXTENT} for the default.
      */
     static String of(
             final Explanation explanation, final int number, final long extent, final List<WaysOut.WayOut> ways) {
@@ -205,7 +205,7 @@ final class ExplanationText {
         }
     }
 
-    /** What a refused item had found before it did not go on. */
+    /** Describes the chunks that a refused item had found before it failed. */
     private void writeTried(final List<Extent> all) {
         final String last = chunksOf(all.getLast());
         lines.add("");
@@ -286,7 +286,7 @@ final class ExplanationText {
         }
     }
 
-    /** A candidate and what became of it. */
+    /** A candidate chunk, labelled with whether it was chosen, only sampled, or not sampled. */
     private record Row(String what, Candidate candidate) {}
 
     private static String candidateTable(final List<Row> rows) {

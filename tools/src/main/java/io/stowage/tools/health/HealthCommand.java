@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What is wrong, whom it concerns, and what helps. */
+/** {@code stowage health}: lists the cluster's problems, the affected components, and the remedies. */
 @Command(
         name = "health",
         description = {
@@ -32,12 +32,12 @@ import picocli.CommandLine.Parameters;
 public final class HealthCommand extends ClientCommand {
     private static final int NAMED = 5;
 
-    /** Whoever knows Ceph types it. */
+    /** The argument of {@code health detail}, accepted because Ceph users are used to it. */
     enum Amount {
         DETAIL
     }
 
-    /** As it is typed. */
+    /** Shell completion for {@code detail}, in lower case. */
     static final class Words extends Candidates {
         Words() {
             super(List.of("detail"));
@@ -62,7 +62,7 @@ public final class HealthCommand extends ClientCommand {
 
     private Level level = Level.OK;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public HealthCommand() {}
 
     @Override
@@ -72,7 +72,10 @@ public final class HealthCommand extends ClientCommand {
         return check && level != Level.OK ? ExitCode.FAILED : ExitCode.OK;
     }
 
-    /** It concerns this machine and not the cluster, so it is no finding. */
+    /**
+     * Warns if this client's certificate expires soon. That is not a health finding, because it concerns this machine
+     * and not the cluster.
+     */
     private void warnOfClientCertificate() {
         final TlsFiles files = connection().tlsFiles();
         if (files == null) {

@@ -1,4 +1,4 @@
-/** {@code stowage health}. */
+/** {@code stowage health}: lists the cluster's problems and their remedies. */
 @NullMarked
 package io.stowage.tools.health;
 

@@ -37,7 +37,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Prepares a data directory: the cluster's UUID, the secrets of the roles, and a configuration file. Replaces nothing. */
+/**
+ * {@code stowage init}: prepares a data directory with a cluster UUID, the roles' secrets, a configuration file and
+ * optionally certificates. It overwrites no file, except when it renews certificates.
+ */
 @Command(
         name = "init",
         description =
@@ -84,7 +87,7 @@ public final class Init implements Runnable {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Init() {}
 
     @Override

@@ -16,19 +16,25 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 
-/** Gives secrets to a server that has run without any, or to all members of such a cluster: they are on one machine. Replaces nothing. */
+/**
+ * Implements {@code init --add-secrets}: creates secrets for a server that has run without them, or for all members of
+ * such a cluster, which are necessarily on one machine. It overwrites no file.
+ */
 final class LateSecrets {
     private LateSecrets() {}
 
     /**
-     * What has come of it.
+     * The secrets files after the command.
      *
-     * @param ofServers their secrets files.
-     * @param added     files of roles that were made of secrets that were there; empty where all is new.
+     * @param ofServers the servers' secrets files.
+     * @param added the per-role files derived from existing secrets; empty if the secrets are new.
      */
     record Written(List<Path> ofServers, List<Path> added) {}
 
-    /** Writes the files of the servers and of their clients; where the servers have theirs, only those that clients lack. */
+    /**
+     * Writes the secrets files of the servers and clients. If the servers already have secrets, it writes only the
+     * missing per-role files.
+     */
     static Written write(final DataDirectory directory, final Map<String, String> overrides) {
         final Path path = directory.path();
         final List<Path> below = MemberFiles.find(path);
@@ -81,7 +87,10 @@ final class LateSecrets {
         return Secrets.generate(random).withMembers(random, ids);
     }
 
-    /** Where a new file goes: a link that leads to none yet says where it shall be, as packages make them into /etc. */
+    /**
+     * Returns the path at which to create a file: the link's target if it is a dangling symbolic link, such as those
+     * into {@code /etc} that the packages install.
+     */
     static Path place(final Path file) {
         try {
             return Files.isSymbolicLink(file) && !Files.exists(file)

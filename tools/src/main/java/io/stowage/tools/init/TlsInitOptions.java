@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options of {@code init} that concern certificates. A mixin. */
+/** A picocli mixin with the certificate options of {@code init}. */
 final class TlsInitOptions {
     private static final int MAX_DAYS = 36_500;
 
@@ -98,7 +98,10 @@ final class TlsInitOptions {
                 days());
     }
 
-    /** Where clients reach a single server. */
+    /**
+     * Returns the TLS endpoint of a standalone server: the first {@code --tls-name} or else this machine's host name,
+     * with the default port.
+     */
     TlsEndpoint ownEndpoint() {
         try {
             return new TlsEndpoint(

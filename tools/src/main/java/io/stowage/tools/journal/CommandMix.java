@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Which commands a journal holds, and how many a batch: read entry by entry, with checksums. */
+/** Counts a journal's commands by type and its batches by size. It reads every entry and verifies the checksums. */
 final class CommandMix implements JournalEntryHandler {
     private static final int SIZES = Integer.SIZE;
 
@@ -31,7 +31,7 @@ final class CommandMix implements JournalEntryHandler {
         this.progress = progress;
     }
 
-    /** What there is of a command. */
+    /** The number and total size of the entries of one command type. */
     static final class Count {
         private final String name;
         private long entries;
@@ -49,20 +49,16 @@ final class CommandMix implements JournalEntryHandler {
             return entries;
         }
 
-        /** Bytes of log, with the headers of the entries. */
+        /** Returns the size in the log, including the entry headers. */
         long bytes() {
             return bytes;
         }
     }
 
-    /**
-     * Batches of about one size.
-     *
-     * @param batches of that size.
-     */
+    /** A histogram bucket: the number of batches with {@code least} to {@code most} entries. */
     record BatchSize(long least, long most, long batches) {}
 
-    /** Up to a position: a live server goes on writing meanwhile. */
+    /** Reads the journal up to position {@code end}. The bound is needed because a running server keeps appending. */
     static CommandMix of(final Path directory, final long end, final Progress progress) {
         final CommandMix mix = new CommandMix(progress);
         try (JournalReader reader = JournalReader.openOldest(directory)) {
@@ -98,21 +94,21 @@ final class CommandMix implements JournalEntryHandler {
         }
     }
 
-    /** By name, the most frequent first. */
+    /** Returns the totals of each command type, the most frequent first. */
     List<Count> counts() {
         return counts.values().stream()
                 .sorted(Comparator.comparingLong(Count::entries).reversed().thenComparing(Count::name))
                 .toList();
     }
 
-    /** In powers of two, the smallest first, as far as there are any. */
+    /** Returns the histogram of batch sizes in ascending power-of-two buckets, up to that of the largest batch. */
     List<BatchSize> batchSizes() {
         return IntStream.range(0, SIZES - Integer.numberOfLeadingZeros(largestBatch))
                 .mapToObj(i -> new BatchSize(1L << i, (1L << (i + 1)) - 1, batchesBySize[i]))
                 .toList();
     }
 
-    /** What ended the reading before the end, or null. */
+    /** Returns a description of the damage that ended the scan early, or null. */
     @Nullable
     String damage() {
         return damage;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The commands of a journal as lines, decoded through the schema's own description. */
+/** {@code stowage journal dump}: prints a journal's commands, one per line, decoded generically with the SBE schema. */
 @Command(
         name = "dump",
         description = {
@@ -79,14 +79,14 @@ final class DumpJournal implements Runnable {
                 new Progress(terminal));
         try (JournalReader reader = JournalReader.openOldest(source.directory())) {
             while (!lines.isOver && reader.poll(lines) > 0) {
-                // The lines do the work.
+                // The handler prints the entries.
             }
         }
         lines.progress.clear();
         terminal.flush();
     }
 
-    /** Prints what passes the filters, and stops where nothing more can. */
+    /** Prints the entries that match the filters, until {@code --to} or {@code --limit} is reached. */
     private final class Lines implements JournalEntryHandler {
         private final EntryFilter filter;
         private final EntryPrinter printer;
@@ -118,7 +118,7 @@ final class DumpJournal implements Runnable {
                 printer.onEntry(position, timestampMs, sessionId, flags, buffer, offset, length);
                 isOver = ++printed == limit;
             }
-            // Lines that are printed tell by themselves how far it is.
+            // Once entries are being printed, they show the progress themselves.
             if (++looked % PROGRESS_INTERVAL == 0 && printed == 0) {
                 progress.sayIfDue(
                         () -> "scanned " + Text.count(looked) + " commands, position " + Text.count(position));

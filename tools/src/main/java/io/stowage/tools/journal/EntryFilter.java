@@ -10,12 +10,15 @@ import uk.co.real_logic.sbe.ir.Token;
 import uk.co.real_logic.sbe.otf.AbstractTokenListener;
 import uk.co.real_logic.sbe.otf.Types;
 
-/** Which entries are wanted: of a command, of or about an extent manager, of or about a chunk. What is not said is not looked at. */
+/**
+ * Filters journal entries by command name, and by an extent manager or chunk that sent them or is named in them. An
+ * unset criterion matches everything.
+ */
 final class EntryFilter {
-    /** Fields that name a chunk, wherever they stand. */
+    /** The names of the fields that hold a chunk ID, at any depth of a message. */
     static final Set<String> CHUNK_FIELDS = Set.of("chunk", "prefer", "replace", "source", "destination");
 
-    /** Field that names an extent manager. */
+    /** The name of the field that holds an extent manager ID. */
     static final String EM_FIELD = "em";
 
     private final CommandSchema schema;
@@ -24,7 +27,7 @@ final class EntryFilter {
     private final long chunk;
     private final Mentions mentions = new Mentions();
 
-    /** Looks for a command by its name, or for any (empty), and for an extent manager and a chunk, or for any (0). */
+    /** Creates a filter. An empty command name, or an ID of 0, matches any. */
     EntryFilter(final CommandSchema schema, final String command, final long em, final long chunk) {
         this.schema = schema;
         this.command = command;
@@ -50,7 +53,7 @@ final class EntryFilter {
         return (em == 0 || mentions.hasEm) && (chunk == 0 || mentions.hasChunk);
     }
 
-    /** Whether a message mentions what is looked for: as its sender, or in a field at any depth. */
+    /** Detects whether a message has the wanted extent manager or chunk as its sender, or in a field at any depth. */
     private final class Mentions extends AbstractTokenListener {
         private boolean hasEm;
         private boolean hasChunk;

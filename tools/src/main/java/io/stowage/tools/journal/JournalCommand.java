@@ -6,7 +6,10 @@ import io.stowage.tools.journal.diff.DiffJournal;
 import io.stowage.tools.journal.whatif.WhatIfJournal;
 import picocli.CommandLine.Command;
 
-/** Tools over a journal. They only read, and work on the directory of a running server too. */
+/**
+ * {@code stowage journal}: the commands that inspect a journal. They only read it, and so also work on the directory of
+ * a running server.
+ */
 @Command(
         name = "journal",
         description =
@@ -23,6 +26,6 @@ import picocli.CommandLine.Command;
             ExportSnapshot.class
         })
 public final class JournalCommand extends Group {
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public JournalCommand() {}
 }

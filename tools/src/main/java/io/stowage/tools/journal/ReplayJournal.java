@@ -15,7 +15,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Rebuilds the state at any point of a journal, and says what it is. */
+/**
+ * {@code stowage journal replay}: rebuilds the state at any point of a journal, and prints its position, hash and row
+ * counts.
+ */
 @Command(
         name = "replay",
         description = "Rebuild the state at a position or time, and print its position, hash and tables.")

@@ -7,13 +7,13 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the state that a journal gives with that of each snapshot beside it, as the replay passes its position. */
+/** Compares the replayed state with each stored snapshot when the replay reaches the snapshot's position. */
 final class SnapshotComparison {
     private final Deque<SnapshotStore.Checked> ahead = new ArrayDeque<>();
     private int agreed;
     private @Nullable String fault;
 
-    /** Takes the snapshots of a directory, the newest first. */
+    /** Creates a comparison for the given snapshots, which must be ordered newest first. */
     SnapshotComparison(final List<SnapshotStore.Checked> snapshots) {
         for (final SnapshotStore.Checked each : snapshots) {
             if (each.fault() == null) {
@@ -24,7 +24,7 @@ final class SnapshotComparison {
         }
     }
 
-    /** The state stands where it stands now. */
+    /** Compares the engine with the snapshot at its current position, if there is one. Call it after each entry. */
     void at(final Engine engine) {
         while (!ahead.isEmpty() && ahead.element().file().position() <= engine.position()) {
             final SnapshotStore.Checked snapshot = ahead.remove();
@@ -48,12 +48,12 @@ final class SnapshotComparison {
         fault = fault == null ? what : fault;
     }
 
-    /** Snapshots that hold the state which the journal gives. */
+    /** Returns the number of snapshots that matched the replayed state. */
     int agreed() {
         return agreed;
     }
 
-    /** What is wrong with one of the others, or null. */
+    /** Describes the first damaged or mismatching snapshot, or returns null. */
     @Nullable
     String fault() {
         return fault;

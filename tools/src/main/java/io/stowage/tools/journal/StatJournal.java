@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What a journal holds: files, positions, times, batches, commands, snapshots. */
+/** {@code stowage journal stat}: summarises a journal's files, positions, times, batches, commands and snapshots. */
 @Command(
         name = "stat",
         description = "Summarize a journal: files, positions, times, batch sizes, command types and snapshots.")

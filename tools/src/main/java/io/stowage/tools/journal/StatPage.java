@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The figures of a journal, for people and for programs. */
+/** The output of {@code journal stat}, as text or JSON. */
 final class StatPage implements Page {
     private static final int BAR_WIDTH = 30;
     private static final double MS_PER_SECOND = 1_000;
@@ -25,7 +25,7 @@ final class StatPage implements Page {
     private final @Nullable CommandMix mix;
     private final List<SnapshotFile> snapshots;
 
-    /** Without a mix: what the headers tell. */
+    /** Creates the page. If {@code mix} is null, it shows only the figures from the batch headers. */
     StatPage(final JournalStat stat, final @Nullable CommandMix mix, final List<SnapshotFile> snapshots) {
         this.stat = stat;
         this.mix = mix;

@@ -23,8 +23,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Reads every checksum and position, applies every entry to a fresh engine, recomputes every sum, compares the state with each snapshot
- * that it passes, prints the hash.
+ * {@code stowage journal verify}: checks every checksum and position, replays the journal, compares the state with each
+ * snapshot on the way, verifies the engine's invariants, and prints the state hash.
  */
 @Command(
         name = "verify",
@@ -100,8 +100,9 @@ final class VerifyJournal implements Callable<Integer> {
     }
 
     /**
-     * Fresh, as long as the journal is whole and was decided by the limits of now: snapshots prove nothing. Where old files were removed or the
-     * limits changed, from a snapshot.
+     * Returns the engine to replay into. It is empty if the journal is complete and was written with the current
+     * limits, so that no snapshot has to be trusted. If old files were removed or the limits changed, it is loaded from
+     * a snapshot.
      */
     private static Engine start(final Path directory, final Limits limits, final Terminal terminal) {
         try (JournalReader reader = JournalReader.openOldest(directory)) {

@@ -16,13 +16,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
-/** The licence: its limits, their use, and its expiry. */
+/** {@code stowage licence}: shows and changes the licence's limits and expiry. */
 @Command(
         name = "licence",
         description = "The licence's limits and expiry: show, set.",
         subcommands = {LicenceCommand.Show.class, SetLicence.class})
 public final class LicenceCommand extends Group {
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public LicenceCommand() {}
 
     /** Shows the licence. */
@@ -36,7 +36,7 @@ public final class LicenceCommand extends Group {
         }
     }
 
-    /** As in the protocol, a limit or expiry of 0 means none. */
+    /** Returns the licence as JSON. As in the protocol, a limit or expiry of 0 means none. */
     static Map<String, @Nullable Object> json(final Licence licence, final long nowMs) {
         return Json.object(
                 "maxNodes", licence.maxNodes(),

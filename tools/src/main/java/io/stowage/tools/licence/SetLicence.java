@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Changes the parts of the licence that are given. */
+/** {@code stowage licence set}: changes the given limits or the expiry, and keeps the rest. */
 @Command(
         name = "set",
         description = "Change the licence. What is not given stays as it is. A service manager may overwrite it.")

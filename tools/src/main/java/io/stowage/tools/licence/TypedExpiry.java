@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads an expiry as people type it: a date, a date and time, a period from now, or "never". */
+/** Parses a licence expiry: a date, a date and time, a period from now, or "never". */
 final class TypedExpiry {
     private static final Set<String> NEVER = Set.of("never", "none", "unlimited", "perpetual", "0");
     private static final Pattern CALENDAR_PERIOD = Pattern.compile("(\\d{1,4}) ?(?:(y|yrs?|years?)|mo|months?)");
@@ -31,10 +31,11 @@ final class TypedExpiry {
     private TypedExpiry() {}
 
     /**
-     * A date lasts to its end, and a time without an offset is UTC.
+     * Parses an expiry. A date means the end of that day, and a time without an offset is UTC.
      *
-     * @return milliseconds since 1970; 0 for never.
-     * @throws IllegalArgumentException with a clause that begins with 'it'.
+     * @return milliseconds since 1970, or 0 for never.
+     * @throws IllegalArgumentException if the text is invalid or ambiguous; the message is a clause that begins with
+     *     "it".
      */
     static long read(final String typed, final long nowMs) {
         final String text = Typed.value(Normalizer.normalize(typed, Normalizer.Form.NFKC))

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** IOPS and bandwidth at one level of the cluster. */
+/** {@code stowage load}: shows IOPS and bandwidth, summed by cluster, zone, pool, node or chunk. */
 @Command(
         name = "load",
         description = {
@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
                     + " sums; a row with no other chunks shows '-'."
         })
 public final class LoadCommand extends TableCommand {
-    /** What a row stands for. */
+    /** The level by which the load is grouped. */
     enum Level {
         CLUSTER,
         ZONE,
@@ -44,7 +44,7 @@ public final class LoadCommand extends TableCommand {
         }
     }
 
-    /** The name is null where the key is one. */
+    /** The load of one group. {@code name} is set only if {@code key} is a numeric ID. */
     private record Row(Object key, @Nullable String name, IoLoad load) {}
 
     @Option(
@@ -53,7 +53,7 @@ public final class LoadCommand extends TableCommand {
             description = "One row for each: ${COMPLETION-CANDIDATES}. Default: cluster.")
     private Level level = Level.CLUSTER;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public LoadCommand() {}
 
     @Override
@@ -105,7 +105,10 @@ public final class LoadCommand extends TableCommand {
         return json;
     }
 
-    /** An unknown load is no number, so it sorts first and matches no condition. */
+    /**
+     * Creates a column for one load figure. An unknown load has no numeric value, so it sorts first and matches no
+     * filter.
+     */
     private static Column<Row> figure(
             final String title,
             final Quantity quantity,

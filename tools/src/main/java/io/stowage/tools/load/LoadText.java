@@ -6,11 +6,11 @@ import io.stowage.common.text.Text;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An I/O load for people and for programs. What is not known is never shown as zero. */
+/** Formats an I/O load as text or JSON. An unknown load is never shown as zero. */
 public final class LoadText {
     private LoadText() {}
 
-    /** The four figures are null if no chunk's load is known. */
+    /** Returns the load as JSON. The IOPS and bandwidth fields are null if no chunk's load is known. */
     public static Map<String, @Nullable Object> json(final IoLoad load) {
         final boolean isKnown = load.isKnown();
         return Json.object(
@@ -22,7 +22,7 @@ public final class LoadText {
                 "unknownChunks", load.unknownChunks());
     }
 
-    /** As in {@code read 900 IOPS, 3.5 MiB/s; write 100 IOPS, 1 MiB/s}. */
+    /** Formats a load, as in {@code read 900 IOPS, 3.5 MiB/s; write 100 IOPS, 1 MiB/s}. */
     public static String line(final IoLoad load) {
         if (!load.isKnown()) {
             return "not known";

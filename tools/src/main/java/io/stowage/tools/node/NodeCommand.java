@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Nodes: the physical machines. */
+/** {@code stowage node}: the commands that list and manage storage machines. */
 @Command(
         name = "node",
         description =
@@ -57,7 +57,7 @@ public final class NodeCommand extends Group {
     private static final String NONE =
             "no nodes yet; start 'stowage agent' on the storage nodes, or 'stowage node register'";
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public NodeCommand() {}
 
     private static Listing<NodeRow> listing(final List<NodeRow> rows, final List<ChunkRow> chunks) {
@@ -114,7 +114,7 @@ public final class NodeCommand extends Group {
                 .orElseThrow(() -> new ToolException("no node " + node + "; 'stowage node list' shows all"));
     }
 
-    /** All nodes. */
+    /** Lists all nodes. */
     @Command(name = "list", description = "List all nodes.")
     static final class ListNodes extends TableCommand {
         @Override
@@ -123,7 +123,7 @@ public final class NodeCommand extends Group {
         }
     }
 
-    /** One node. */
+    /** Shows one node and its chunks. */
     @Command(name = "show", description = "Show one node: location, state, last keepalive, free space and chunks.")
     static final class Show extends ListCommand {
         @Parameters(paramLabel = "NODE", description = "Node: its id, name or IP.")
@@ -139,7 +139,7 @@ public final class NodeCommand extends Group {
         }
     }
 
-    /** Makes a node known. */
+    /** Registers a node. */
     @Command(name = "register", description = "Register a node. Idempotent.")
     static final class Register extends ActionCommand {
         @Parameters(paramLabel = "IP", description = "Data IP, the node's identity.")
@@ -164,7 +164,7 @@ public final class NodeCommand extends Group {
         }
     }
 
-    /** Another name for a node. */
+    /** Renames a node. */
     @Command(name = "rename", description = "Change a node's host name.")
     static final class Rename extends ActionCommand {
         @Parameters(index = "0", paramLabel = "NODE", description = "Node: its id, name or IP.")
@@ -181,7 +181,7 @@ public final class NodeCommand extends Group {
             }
             final int node = named.node(operator);
             final NodeRow found = find(operator, node);
-            // The engine lets nodes share a name, but commands could not tell them apart by it.
+            // The engine allows duplicate node names, but they would be ambiguous in commands.
             for (final NodeRow other : FleetSearch.called(operator.nodes(), name.strip())) {
                 if (other.node() != node) {
                     throw new ToolException("'" + name + "' is already the name of node " + other.node() + " ("
@@ -196,7 +196,7 @@ public final class NodeCommand extends Group {
         }
     }
 
-    /** Moves a node. */
+    /** Moves a node to another zone, rack or brick. */
     @Command(name = "move", description = "Move a node and its chunks to another location in the topology.")
     static final class Move extends ActionCommand {
         @Parameters(paramLabel = "NODE", description = "Node: its id, name or IP.")
@@ -222,7 +222,7 @@ public final class NodeCommand extends Group {
         }
     }
 
-    /** Maintenance on and off. */
+    /** Starts or ends a node's maintenance. */
     @Command(
             name = "maintenance",
             description = "Start or end a node's maintenance, during which its chunks receive no new segments.")
@@ -273,7 +273,7 @@ public final class NodeCommand extends Group {
         protected int run(final BlockingOperator operator) {
             final int node = named.node(operator);
             final boolean on = switched.equals("on");
-            // By the server's clock, which ends it.
+            // Use the server's clock, because the server enforces the deadline.
             final long untilMs = lastsMs == 0 ? 0 : operator.status().timeMs() + lastsMs;
             return tell(
                     operator.command(() -> operator.client().maintenance(node, untilMs, on)),

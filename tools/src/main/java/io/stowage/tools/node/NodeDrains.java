@@ -21,11 +21,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Taking a node's chunks out of the cluster. */
+/** {@code stowage node remove} and {@code replace}, which drain and unregister a node's chunks. */
 final class NodeDrains {
     private NodeDrains() {}
 
-    /** A command that empties one node. */
+    /** The base of the commands that drain one node. */
     abstract static class OneNode extends ActionCommand {
         @Parameters(paramLabel = "NODE", description = "Node: its id, name or IP.")
         private Named named = Named.NONE;
@@ -51,10 +51,18 @@ final class NodeDrains {
             return act(operator, fleet, node, chunks);
         }
 
-        /** @param chunks of the node, the oldest first. */
+        /**
+         * Runs the command on the resolved node, and returns the exit code.
+         *
+         * @param chunks the node's chunks, oldest first.
+         */
         abstract int act(BlockingOperator operator, Fleet fleet, NodeRow node, List<ChunkRow> chunks);
 
-        /** @param end what follows once the drain has been waited for, or left; gives the exit status. */
+        /**
+         * Drains and unregisters the chunks, or previews that with {@code --dry-run}.
+         *
+         * @param end called after the drain, which may be unfinished with {@code --no-wait}; returns the exit code.
+         */
         final int drain(
                 final BlockingOperator operator,
                 final Fleet fleet,
@@ -69,13 +77,13 @@ final class NodeDrains {
             return end.applyAsInt(drain);
         }
 
-        /** For questions. */
+        /** Returns the node's name for confirmation prompts. */
         final String label(final NodeRow node) {
             return "node " + named.with(node.node());
         }
     }
 
-    /** Forgets a node. */
+    /** Drains a node, then unregisters it and its chunks. */
     @Command(
             name = "remove",
             description =
@@ -109,7 +117,7 @@ final class NodeDrains {
         }
     }
 
-    /** Forgets the chunks of a node, and keeps the node. */
+    /** Drains and unregisters a node's chunks, but keeps the node for the replacement machine. */
     @Command(
             name = "replace",
             description =
@@ -149,8 +157,9 @@ final class NodeDrains {
         }
 
         /**
-         * Nothing tells a working machine from its successor, and a command may be run twice: so chunks that work and are in use go only where the operator
-         * names them. Ids are never given again, which makes the same command harmless after its end.
+         * Returns the chunks of the machine being replaced. Healthy chunks in use are included only with
+         * {@code --up-to}, because they could belong to the new machine if the command is run twice. Chunk IDs are
+         * never reused, so repeating a finished command is harmless.
          */
         private List<ChunkRow> ofOldMachine(final List<ChunkRow> chunks, final String name) {
             if (chunks.isEmpty()) {

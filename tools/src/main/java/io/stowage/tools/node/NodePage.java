@@ -26,14 +26,14 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** One node: where it stands, when it was last heard, its room, and its chunks. */
+/** The output of {@code node show}: a node's location, last keepalive, free space and chunks. */
 final class NodePage {
-    /** Columns of a list of chunks that would repeat the head of the page. */
+    /** The chunk list columns that are omitted, because the page header already shows them. */
     private static final Set<String> OF_THE_NODE = Set.of("NODE", "ZONE", "RACK", "BRICK");
 
     private NodePage() {}
 
-    /** The page adds its own fields to the JSON that the list of nodes has for this one. */
+    /** Builds the page. {@code json} is the node's entry from {@code node list}, and is extended in place. */
     static Page of(
             final NodeRow node,
             final Map<String, @Nullable Object> json,

@@ -1,4 +1,4 @@
-/** {@code stowage node}. */
+/** {@code stowage node}: lists, registers, drains and removes storage nodes. */
 @NullMarked
 package io.stowage.tools.node;
 

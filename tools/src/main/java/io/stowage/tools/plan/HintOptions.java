@@ -10,7 +10,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The options that settle what the files of an inventory leave open. A mixin. */
+/** A picocli mixin with the options that supply what an inventory's files omit or leave ambiguous. */
 public final class HintOptions {
     @Option(
             names = "--redundancy",
@@ -70,17 +70,17 @@ public final class HintOptions {
     @Option(names = "--decimal", paramLabel = "point|comma", description = "Table: the decimal separator.")
     Hints.@Nullable DecimalMark decimal;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public HintOptions() {}
 
-    /** The values of these options. */
+    /** Returns the values of these options. */
     public Hints hints() {
         return new Hints(redundancy, fillPpm, isOnePool, rackFrom, zoneFrom, root, columns, unit, usedUnit, decimal);
     }
 
     /** Reads {@code --redundancy}. */
     public static final class RedundancyConverter implements ITypeConverter<Redundancy> {
-        /** Made by picocli. */
+        /** Instantiated by picocli. */
         public RedundancyConverter() {}
 
         @Override
@@ -93,9 +93,12 @@ public final class HintOptions {
         }
     }
 
-    /** Reads {@code --fill}. A figure without a unit is a percentage, unless it may be a fraction. */
+    /**
+     * Parses {@code --fill} into ppm. A bare number is a percentage, but is rejected if it is above 0 and at most 1,
+     * because it could be a fraction.
+     */
     public static final class FillConverter implements ITypeConverter<Long> {
-        /** Made by picocli. */
+        /** Instantiated by picocli. */
         public FillConverter() {}
 
         @Override

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** Answers questions of capacity on a copy of a cluster, or on another system's inventory. */
+/** {@code stowage plan}: capacity planning on a copy of a cluster's state, or on another system's inventory. */
 @Command(
         name = "plan",
         description = {
@@ -102,7 +102,7 @@ public final class Plan implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON, with exact bytes and every disk that was read.")
     private boolean json;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Plan() {}
 
     @Override
@@ -193,7 +193,10 @@ public final class Plan implements Callable<Integer> {
         return new ParameterException(spec.commandLine(), message);
     }
 
-    /** The state that the snapshots and the journal of a data directory have at a point, within its limits. */
+    /**
+     * Returns a sandbox with a data directory's state at the given point, replayed with the server's configured limits.
+     * The caller must close it.
+     */
     public static Sandbox ofDirectory(
             final Path directory,
             final PointInLog point,

@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The what-ifs of {@code plan}, as they were typed. A mixin. */
+/** A picocli mixin with the what-if options of {@code plan}, as unparsed text. */
 public final class WhatIfOptions {
     @Option(
             names = "--add",
@@ -61,16 +61,16 @@ public final class WhatIfOptions {
     @Nullable
     String speed;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public WhatIfOptions() {}
 
     WhatIf whatIf() {
         return new WhatIf(additions, drains, losses, growth, balances, speed);
     }
 
-    /** Takes the words up to the next option or the path of a directory as one value, so that it needs no quotes. */
+    /** Joins the arguments up to the next option or directory path into one value, so that a phrase needs no quotes. */
     public static final class Phrase implements IParameterConsumer {
-        /** Made by picocli. */
+        /** Instantiated by picocli. */
         public Phrase() {}
 
         @Override

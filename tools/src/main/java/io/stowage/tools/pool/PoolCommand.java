@@ -17,16 +17,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Storage pools. */
+/** {@code stowage pool}: lists, creates and removes storage pools. */
 @Command(
         name = "pool",
         description = "Storage pools: list, create, remove.",
         subcommands = {PoolCommand.ListPools.class, PoolCommand.Create.class, PoolCommand.Remove.class})
 public final class PoolCommand extends Group {
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public PoolCommand() {}
 
-    /** All pools. */
+    /** Lists all pools. */
     @Command(name = "list", description = "List all storage pools.")
     static final class ListPools extends TableCommand {
         @Override

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The pools, and how full each is. */
+/** Builds the table of pools, with their fill and the failures that their data survives. */
 public final class PoolList {
     private PoolList() {}
 
@@ -52,7 +52,7 @@ public final class PoolList {
                     .orElse("-");
         }
 
-        /** Of the tier that survives least. */
+        /** Describes the failures that the pool's least protected tier survives. */
         String survives() {
             return tiers.stream()
                     .filter(tier -> !tier.isEmpty())

@@ -1,4 +1,4 @@
-/** {@code stowage pool}. */
+/** {@code stowage pool}: lists, creates and removes storage pools. */
 @NullMarked
 package io.stowage.tools.pool;
 

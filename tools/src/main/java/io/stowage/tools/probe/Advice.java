@@ -3,20 +3,21 @@ package io.stowage.tools.probe;
 import java.util.List;
 
 /**
- * One setting of the machine, judged for a server's latency. Public, for its members are read by name.
+ * The assessment of how one system setting affects server latency. Public because it is serialised to JSON by
+ * reflection.
  *
- * @param found what is so, or why that is not known
- * @param cost what that costs; empty unless it should be changed
- * @param remedy commands for root, and settings, that mend it
+ * @param found the current value, or why it is unknown.
+ * @param cost the effect on latency; empty unless the setting should be changed.
+ * @param remedy the commands to run as root, and the settings to change.
  */
 public record Advice(String topic, Verdict verdict, String found, String cost, List<String> remedy) {
-    /** Whether something should be done. */
+    /** Whether the setting should be changed. */
     public enum Verdict {
-        /** It costs nothing. */
+        /** The setting adds no latency. */
         FINE,
-        /** It costs latency. */
+        /** The setting adds latency. */
         CHANGE,
-        /** The machine does not tell. */
+        /** The setting could not be read. */
         UNKNOWN
     }
 

@@ -7,16 +7,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Advice in words: first what should be changed. Commands are never broken, so that they can be copied. */
+/**
+ * Formats tuning advice, with the recommended changes first. Commands are never wrapped, so that they can be copied.
+ */
 final class AdviceText {
     private static final int WIDTH_MIN = 60;
 
     private AdviceText() {}
 
     /**
-     * The advice.
+     * Returns the advice as text.
      *
-     * @param settings where the server's settings came from
+     * @param settings the source of the server's settings, for the heading.
      */
     static String of(final List<Advice> advice, final String settings, final Look look) {
         final int width = Math.max(WIDTH_MIN, look.width());

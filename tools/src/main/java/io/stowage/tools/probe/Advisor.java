@@ -10,7 +10,7 @@ import io.stowage.server.CrowdedDriver;
 import io.stowage.server.driver.SystemLimits;
 import java.util.List;
 
-/** Says what costs a server latency on this machine, and what mends it. Changes nothing. */
+/** Finds the system settings that add server latency on this machine, and suggests fixes. It changes nothing. */
 final class Advisor {
     private static final String HUGE_PAGES = "huge pages";
     private static final String HUGE_PAGE_FILES = "/sys/kernel/mm/transparent_hugepage/";
@@ -57,7 +57,7 @@ final class Advisor {
         };
     }
 
-    // The journal asks for huge pages itself, and the tables gain nothing from them.
+    // "madvise" is enough: the journal requests huge pages itself, and the tables gain nothing from them.
     private Advice hugePages(final Reading<String> mode) {
         if (mode instanceof Reading.Unavailable<String>(String reason)) {
             return Advice.unknown(HUGE_PAGES, reason);

@@ -12,7 +12,7 @@ import io.stowage.tools.cli.Table;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Health and speed of disks, as tables. What a kind of disk does not tell is a dash. */
+/** Formats disk health and speed as tables. A value that a disk does not report is shown as a dash. */
 final class DiskText {
     private static final String NONE = "-";
 

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** A machine in words and tables. What could not be read is a question mark, with the reasons below. */
+/**
+ * Formats a machine's hardware report as text and tables. A value that could not be read is shown as a question mark,
+ * with the reasons below the table.
+ */
 final class MachineText {
     private static final String UNKNOWN = "?";
 
@@ -85,7 +88,7 @@ final class MachineText {
         if (why.isPresent()) {
             return "block devices: " + why.get();
         }
-        // Loop and ram devices without a size are slots of the kernel, not disks.
+        // Loop and RAM devices without a size are unused placeholders, not disks.
         final List<BlockDeviceReport> rows = reading.orElse(List.of()).stream()
                 .filter(row -> !row.virtual() || row.sizeBytes().orElse(0L) > 0)
                 .toList();

@@ -11,7 +11,7 @@ import io.stowage.tools.cli.Table;
 import java.util.List;
 import java.util.Locale;
 
-/** Network cards, and where their addresses are, as two tables that fit on a screen of 80 columns. */
+/** Formats the network cards and their addresses as two tables that fit in 80 columns. */
 final class NetworkText {
     private static final double BITS_PER_GIGABIT = 1e9;
     private static final double BITS_PER_MEGABIT = 1e6;
@@ -75,14 +75,14 @@ final class NetworkText {
                         false);
     }
 
-    // Hosts of containers and virtual machines have hundreds of devices that none of their own traffic uses.
+    // Hides the hundreds of virtual devices on a container or VM host, which the host's own traffic does not use.
     private static boolean isShown(final NetworkCardReport card) {
         return card.kind().equals(NetworkCardReport.HARDWARE)
                 || !card.members().isEmpty()
                 || card.addresses().stream().anyMatch(NetworkText::leadsHere);
     }
 
-    /** Whether other machines can use an address: no loopback, and none that each IPv6 card gives itself. */
+    /** Returns whether other machines can use an address: it is neither loopback nor IPv6 link-local. */
     private static boolean leadsHere(final Address address) {
         return !address.ip().startsWith("127.")
                 && !address.ip().equals("::1")

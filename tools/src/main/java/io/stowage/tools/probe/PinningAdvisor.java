@@ -15,12 +15,18 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Judges where a server's loop may run, which is on {@code server.cpus} or else anywhere: alone on its core, and near its card. */
+/**
+ * Checks that the server's main loop has a core to itself, on the NUMA node of its network card. The loop runs on
+ * {@code server.cpus}, or on any CPU if that is unset.
+ */
 final class PinningAdvisor {
     private static final String SHARED_CORES = "shared cores";
     private static final String NUMA = "NUMA node";
 
-    /** With fewer, a core for the loop alone leaves too little for the media driver, the journal and the JVM. */
+    /**
+     * The fewest CPUs for which isolating a core is recommended. With fewer, too little is left for the media driver,
+     * the journal and the JVM.
+     */
     private static final int CPUS_FOR_ISOLATION = 4;
 
     private final TuningProbe tuning;
@@ -44,7 +50,7 @@ final class PinningAdvisor {
         loop = pinned.count() > 0 ? pinned : online;
     }
 
-    /** The CPUs on which the loop may run. */
+    /** Returns the CPUs on which the server's main loop may run. */
     CpuSet loop() {
         return loop;
     }
@@ -78,7 +84,8 @@ final class PinningAdvisor {
                     cost,
                     "give the machine " + CPUS_FOR_ISOLATION + " CPUs or more");
         }
-        // A loop that may run nearly anywhere cannot have all that for itself, and one far from its card should move.
+        // Keep the current pinning unless it covers more than half of the CPUs, or is on another NUMA node than the
+        // card.
         final boolean keepsCpus = isPinned
                 && coresOf(wanted).count() <= online.count() / 2
                 && numaNode().verdict() != Advice.Verdict.CHANGE;
@@ -126,7 +133,10 @@ final class PinningAdvisor {
                         pinTo(CpuSet.of(bestCpu())));
     }
 
-    /** Near the card, then isolated already, then the last: the first CPUs get most of the kernel's own work. */
+    /**
+     * Returns the best CPU for the main loop. Prefers the network card's NUMA node, then an isolated CPU, then the
+     * highest number, because the first CPUs get most of the kernel's own work.
+     */
     private int bestCpu() {
         final CpuSet near = cpusNearCards();
         final CpuSet isolated = machine.isolated().orElse(CpuSet.of());
@@ -150,7 +160,10 @@ final class PinningAdvisor {
         return set(cpus.stream().flatMap(cpu -> tuning.siblings(cpu).orElse(CpuSet.of(cpu)).stream()));
     }
 
-    /** The cards under the server's address; where that is a name or no card has it, all real ones that are up. */
+    /**
+     * Returns the physical cards that are up and carry the server's address. If the host is a name, or no card has the
+     * address, returns all physical cards that are up.
+     */
     private static List<NetworkCardReport> cardsOf(final NetworkCards network, final String host) {
         final Reading<NetworkCardReport> carrying = carrying(network, host);
         return carrying.map(network::under).orElse(network.all()).stream()

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Judges how the CPUs of a server's loop save power. */
+/** Checks the frequency governor and idle states of the CPUs that run the server's main loop. */
 final class PowerAdvisor {
     private static final String GOVERNOR = "governor";
     private static final String C_STATES = "C-states";
 
-    /** C1 and C1E wake within this; the states below them empty the caches too. */
+    /** The highest acceptable wake-up latency. C1 and C1E are within it; deeper states also flush the caches. */
     private static final long WAKE_LIMIT_US = 10;
 
     private final TuningProbe tuning;
@@ -64,7 +64,7 @@ final class PowerAdvisor {
                 "CPU " + sleepy + " may sleep as deep as " + deepest.get().name(),
                 "a request that finds the CPU asleep waits up to "
                         + deepest.get().exitLatencyUs() + " us",
-                // It disables the states of that latency and more.
+                // -D disables all states with at least the given latency.
                 "cpupower -c " + sleepy + " idle-set -D " + (WAKE_LIMIT_US + 1));
     }
 

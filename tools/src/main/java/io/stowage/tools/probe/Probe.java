@@ -36,7 +36,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What the native probes see on this machine. Needs no server, and writes nothing but the files that it measures with. */
+/**
+ * {@code stowage probe}: shows this machine's hardware. It needs no server, and writes only the test files for its
+ * measurements.
+ */
 @Command(
         name = "probe",
         description =
@@ -44,7 +47,7 @@ import picocli.CommandLine.Spec;
 public final class Probe implements Runnable {
     private static final double TIMEOUT_MIN_SECONDS = 0.001;
     private static final int TIMEOUT_MAX_SECONDS = 120;
-    /** The whole picture may take as long as this many devices that hang. */
+    /** The time limit of the whole probe, as a multiple of the timeout for one device. */
     private static final int TIMEOUTS_IN_ALL = 5;
 
     @Spec
@@ -84,17 +87,16 @@ public final class Probe implements Runnable {
             description = "How long to wait for each disk, file system and card. Default: 1.")
     private double timeoutSeconds = 1;
 
-    // Kept for all pages of a watch: each knows whether its disk still owes an answer, and then starts no further
-    // thread.
+    // Reused across --watch refreshes, so that a probe whose disk still hangs does not start another thread.
     private final Map<Path, DirectReadLatency> latencyProbes = new HashMap<>();
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Probe() {}
 
-    /** What was measured. Public, for its members are read by name. */
+    /** The read latency measured in a directory. Public because it is serialised to JSON by reflection. */
     public record Latency(Path directory, Reading<LatencyReport> report) {}
 
-    /** What was measured. Public, for its members are read by name. */
+    /** The disk speed measured in a directory. Public because it is serialised to JSON by reflection. */
     public record Speed(Path directory, Reading<DiskSpeedReport> report) {}
 
     @Override
@@ -111,7 +113,7 @@ public final class Probe implements Runnable {
                 .totalLimitNs(TIMEOUTS_IN_ALL * timeoutNs)
                 .conclude();
         final Advisor advisor = advise ? advisor() : null;
-        // Not for each page of a watch: that would wear the disk.
+        // Measured only once, because repeating it for each --watch refresh would wear the disk.
         final DiskSpeedProbe speed = new DiskSpeedProbe(
                 DiskSpeedProbe.FILE_BYTES_DEFAULT, DiskSpeedProbe.WORKLOAD_LIMIT_NS_DEFAULT, timeoutNs);
         final List<Speed> speeds = speedDirectories.stream()

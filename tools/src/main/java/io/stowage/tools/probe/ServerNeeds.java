@@ -7,10 +7,10 @@ import io.stowage.server.config.Key;
 import java.util.Objects;
 
 /**
- * The settings of a server that advice depends on.
+ * The server settings that tuning advice depends on.
  *
- * @param cpus where its loop is pinned; empty if it is not
- * @param host of its endpoint; empty for a member of a cluster, which takes it from elsewhere
+ * @param cpus the CPUs that the main loop is pinned to; empty if it is not pinned.
+ * @param host the host of {@code server.endpoint}; empty for a cluster member, which does not use that setting.
  */
 record ServerNeeds(CpuSet cpus, int maxSessions, String host) {
     static ServerNeeds of(final Settings settings) {

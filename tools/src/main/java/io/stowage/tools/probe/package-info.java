@@ -1,4 +1,4 @@
-/** What this machine is made of, as the native probes see it. */
+/** {@code stowage probe}: reports this machine's hardware, and gives tuning advice. */
 @NullMarked
 package io.stowage.tools.probe;
 

@@ -27,12 +27,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What balance would do to one tier of a pool. */
+/** The output of {@code rebalance preview} for one tier of a pool: what would move, and the resulting fill. */
 public final class BalancePreview {
-    /** Of those that give, and of those that gain. */
+    /** How many of the chunks that lose the most data are listed, and how many of those that gain the most. */
     private static final int LISTED = 5;
 
-    /** The smallest extent; less is what is left of rounding. */
+    /** The smallest extent size. Smaller amounts are rounding errors, and are not shown. */
     private static final long LEAST_BYTES = 1 << 20;
 
     private final Fleet fleet;
@@ -71,7 +71,7 @@ public final class BalancePreview {
                                 row.tier(),
                                 widest,
                                 targets.stream().collect(Collectors.toMap(TargetRow::chunk, TargetRow::targetBytes)));
-        // Balance does not repair spread: what the reports disprove now stays disproved.
+        // Balancing does not repair spread, so the limits from the current spread reports still apply afterwards.
         afterwards = balanced == null
                 ? null
                 : safety.pool(row.pool(), row.tier())

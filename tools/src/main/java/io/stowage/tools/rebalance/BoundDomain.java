@@ -14,17 +14,22 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A zone, rack or node that spread holds at another fill than its pool's.
+ * A zone, rack or node whose target fill differs from its pool's because of the spread constraints.
  *
- * @param domain as in {@code rack z1/r4}.
+ * @param domain a label such as {@code rack z1/r4}.
  */
 record BoundDomain(String domain, long targetPpm, long poolPpm) {
     private static final long WHOLE_PPM = 1_000_000;
 
-    /** Targets are whole bytes, so those of one domain differ a little as shares. */
+    /**
+     * The tolerance for treating two fills as equal. Targets are whole bytes, so the fills within one domain differ
+     * slightly.
+     */
     private static final long ALIKE_PPM = 500;
 
-    /** The largest domains whose chunks are all held at one fill. */
+    /**
+     * Returns the largest failure domains whose chunks are all constrained to the same fill, different from the pool's.
+     */
     static List<BoundDomain> of(final Fleet fleet, final List<TargetRow> targets) {
         final List<TargetRow> sharing = targets.stream()
                 .filter(chunk -> chunk.role() == BalanceRole.SHARES || chunk.role() == BalanceRole.BOUND)

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Balance: filling the chunks of each pool alike. */
+/** {@code stowage rebalance}: shows and controls balancing, which evens out the fill of each pool's chunks. */
 @Command(
         name = "rebalance",
         description = "Balance: status, preview, pause, resume, window, exclude, include.",
@@ -49,10 +49,10 @@ import picocli.CommandLine.Parameters;
 public final class RebalanceCommand extends Group {
     private static final String SUBJECT = "balance";
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public RebalanceCommand() {}
 
-    /** How far it is. */
+    /** Shows the state and progress of balancing. */
     @Command(
             name = "status",
             description =
@@ -65,7 +65,7 @@ public final class RebalanceCommand extends Group {
         }
     }
 
-    /** What it would do. */
+    /** Shows what balancing would move. */
     @Command(
             name = "preview",
             description =
@@ -81,7 +81,7 @@ public final class RebalanceCommand extends Group {
         }
     }
 
-    /** Stops it. */
+    /** Pauses balancing, spread repair and locality moves. */
     @Command(
             name = "pause",
             description = "Start no new moves for balance, spread repair or locality. Drains and rebuilds continue.")
@@ -97,7 +97,7 @@ public final class RebalanceCommand extends Group {
         }
     }
 
-    /** Lets it go on. */
+    /** Resumes the paused moves. */
     @Command(name = "resume", description = "End a pause.")
     static final class Resume extends ActionCommand {
         @Override
@@ -116,7 +116,7 @@ public final class RebalanceCommand extends Group {
         }
     }
 
-    /** Its hours. */
+    /** Shows or sets the hours and days in which balancing may run. */
     @Command(
             name = "window",
             description = {
@@ -179,7 +179,7 @@ public final class RebalanceCommand extends Group {
         }
     }
 
-    /** Who takes part. */
+    /** The base of the commands that exclude chunks from balancing or include them. */
     abstract static class Participation extends ActionCommand {
         @Mixin
         private NodeChoice nodes = new NodeChoice();
@@ -212,7 +212,7 @@ public final class RebalanceCommand extends Group {
         }
     }
 
-    /** Leaves chunks out. */
+    /** Excludes chunks from balancing. */
     @Command(
             name = "exclude",
             description =
@@ -224,7 +224,7 @@ public final class RebalanceCommand extends Group {
         }
     }
 
-    /** Takes them in again. */
+    /** Includes excluded chunks in balancing again. */
     @Command(name = "include", description = "Include excluded chunks in balance again.")
     static final class Include extends Participation {
         @Override

@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A window as a person wrote it: hours, days and a time zone, in any order.
+ * A balance window parsed from the command line: hours, days and a time zone, in any order.
  *
- * @param window without its offset, which depends on the date.
- * @param zone   null: none was named.
+ * @param window the hours and days, without the UTC offset, which depends on the date.
+ * @param zone the time zone, or null if none was given.
  */
 record TypedWindow(Window window, @Nullable ZoneId zone) {
     private static final String FORMS =
@@ -26,7 +26,11 @@ record TypedWindow(Window window, @Nullable ZoneId zone) {
     private static final int ALL_DAYS = 0x7F;
     private static final int NOON = 12;
 
-    /** @throws IllegalArgumentException if it is none; says how to write one. */
+    /**
+     * Parses a window.
+     *
+     * @throws IllegalArgumentException if the text is invalid; the message shows the syntax.
+     */
     static TypedWindow read(final String text) {
         final String plain = text.strip()
                 .toLowerCase(Locale.ROOT)
@@ -82,7 +86,10 @@ record TypedWindow(Window window, @Nullable ZoneId zone) {
         return hours.group(group + 2) != null && hours.group(group + 2).endsWith("m");
     }
 
-    /** 0: the word names none. A span may pass Sunday. */
+    /**
+     * Parses a day or a range of days into a bit set, or returns 0 if the word is neither. A range may wrap past
+     * Sunday.
+     */
     private static int days(final String word) {
         final String span = switch (word) {
             case "daily" -> "mon-sun";

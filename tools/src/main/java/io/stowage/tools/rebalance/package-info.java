@@ -1,4 +1,4 @@
-/** {@code stowage rebalance}. */
+/** {@code stowage rebalance}: shows, previews and controls balancing. */
 @NullMarked
 package io.stowage.tools.rebalance;
 

@@ -9,16 +9,16 @@ import io.stowage.tools.cli.Group;
 import io.stowage.tools.connect.ListCommand;
 import picocli.CommandLine.Command;
 
-/** The way back to full redundancy. */
+/** {@code stowage recover}: shows the rebuild of missing segments. */
 @Command(
         name = "recover",
         description = "Recovery: status.",
         subcommands = {RecoverCommand.Status.class})
 public final class RecoverCommand extends Group {
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public RecoverCommand() {}
 
-    /** How far it is. */
+    /** Shows the progress of rebuilds, and what delays them. */
     @Command(
             name = "status",
             description = "Show what is missing, what is being rebuilt, what waits and why, and how long it takes.")

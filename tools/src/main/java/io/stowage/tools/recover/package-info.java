@@ -1,4 +1,4 @@
-/** {@code stowage recover}. */
+/** {@code stowage recover}: shows the progress of rebuilds. */
 @NullMarked
 package io.stowage.tools.recover;
 

@@ -26,7 +26,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs a scenario file: one JSON reply a line, and status 1 at the first expectation that fails. */
+/**
+ * {@code stowage scenario}: runs a scenario file, prints one JSON reply per line, and exits with 1 at the first failed
+ * expectation.
+ */
 @Command(
         name = "scenario",
         description =
@@ -46,7 +49,7 @@ public final class ScenarioCommand implements Runnable {
             description = "Scenario file; '-' reads standard input and answers each line immediately.")
     private String file = STANDARD_INPUT;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public ScenarioCommand() {}
 
     @Override

@@ -1,4 +1,4 @@
-/** Scenario files, run on an engine of their own or on a running server. */
+/** {@code stowage scenario}: runs scenario files on an in-process engine or on a running server. */
 @NullMarked
 package io.stowage.tools.scenario;
 

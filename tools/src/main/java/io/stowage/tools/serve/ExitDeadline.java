@@ -24,7 +24,7 @@ final class ExitDeadline implements ErrorHandler, AutoCloseable {
 
     private ExitDeadline() {}
 
-    /** The kind is "server" or "member". */
+    /** Starts the watchdog thread. {@code kind} is "server" or "member", for the error message. */
     static ExitDeadline start(final String kind, final Terminal terminal) {
         return start(TIMEOUT_MS, cause -> {
             try {
@@ -64,7 +64,10 @@ final class ExitDeadline implements ErrorHandler, AutoCloseable {
         }
     }
 
-    /** The server has shut down. After a failure, no remaining thread may log below the line that names the cause. */
+    /**
+     * Cancels the deadline once the server has shut down. After a failure it also turns logging off, so that the cause
+     * is the last line printed.
+     */
     @Override
     public void close() {
         closed.countDown();

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A server, alone or as a member of a cluster, until a signal. */
+/** {@code stowage serve}: runs a standalone server or a cluster member until it is stopped. */
 @Command(
         name = "serve",
         description = {
@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
             "If cluster.members is set, the server runs as a member of that cluster."
         })
 public final class Serve implements Runnable {
-    /** Between two looks whether the server has stopped by itself. */
+    /** How often to check whether the server has stopped on its own. */
     private static final long WATCH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     @Spec
@@ -57,7 +57,7 @@ public final class Serve implements Runnable {
             description = "Member number of this server. Default: cluster.member in the configuration.")
     private @Nullable Integer member;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Serve() {}
 
     @Override
@@ -129,7 +129,7 @@ public final class Serve implements Runnable {
         }
     }
 
-    /** What a server tells when it is ready. */
+    /** Returns the line that is printed when the server is ready. */
     public static String greeting(final StandaloneServer server) {
         return "serving cluster " + server.clusterId() + " from "
                 + server.context().directory() + " on shared memory"
@@ -137,9 +137,9 @@ public final class Serve implements Runnable {
     }
 
     /**
-     * Complains about a server that ended by itself.
+     * Checks that the server has not failed.
      *
-     * @throws ToolException if it failed.
+     * @throws ToolException with the cause, if it has.
      */
     public static void requireSound(final StandaloneServer server) {
         final Throwable failure = server.failure();

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What up and serve share: where, on which port, for how long. A mixin. */
+/** A picocli mixin with the options shared by {@code up} and {@code serve}: data directory, port and time limit. */
 public final class ServerOptions {
     private static final int PORT_MAX = 65_535;
 
@@ -34,15 +34,15 @@ public final class ServerOptions {
     @Option(names = "--seconds", paramLabel = "N", description = "Stop after this many seconds.")
     private @Nullable Double seconds;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public ServerOptions() {}
 
-    /** Where the data is. */
+    /** Returns the options that select the data directory. */
     public DataDirectory directory() {
         return directory;
     }
 
-    /** The configuration, with these options on top. */
+    /** Loads the settings, applies {@code -D} and {@code --port}, and prints any warnings about them. */
     public Settings settings() {
         final Settings settings =
                 Settings.load(directory.configurationFile(), Invocation.of(spec).overrides());
@@ -59,7 +59,7 @@ public final class ServerOptions {
         return all;
     }
 
-    /** Waits for a signal to end, or for the end of the time. */
+    /** Returns the handle that ends the command on a signal or after {@code --seconds}. It does not block. */
     public Running running() {
         return Running.until(seconds, spec.commandLine());
     }

@@ -9,15 +9,15 @@ import io.stowage.tools.cli.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads where the admin port is. */
+/** Parses the {@code admin.endpoint} setting, and adapts it to other hosts. */
 public final class AdminEndpoint {
     private AdminEndpoint() {}
 
     /**
-     * What the configuration says.
+     * Returns the settings of the admin listener.
      *
-     * @param endpoint at which clients reach the server; without a port of its own the admin port has the same number, which TCP has free where UDP has taken it.
-     * @return null: there is none.
+     * @param endpoint the server's UDP endpoint. By default, the admin listener uses the TCP port with the same number.
+     * @return null if the listener is disabled.
      */
     public static @Nullable AdminSettings of(final Settings settings, final String endpoint) {
         final String told = settings.string(Key.ADMIN_ENDPOINT).strip();
@@ -35,12 +35,13 @@ public final class AdminEndpoint {
     }
 
     /**
-     * What the configuration of one machine means for another server. An address of the old machine becomes that server's host;
-     * loopback stays loopback, and all addresses stay all.
+     * Adapts {@code admin.endpoint} for a server on another host. A specific address becomes the new host, while
+     * loopback and wildcard addresses keep their meaning.
      *
-     * @param host         of that server.
-     * @param isHostShared whether other members run there: then each takes the number of its own port.
-     * @return a value of {@code admin.endpoint}.
+     * @param host the new server's host.
+     * @param isHostShared whether other members run on that host. The port is then omitted, so that each member uses
+     *     its own default.
+     * @return the new value of {@code admin.endpoint}.
      */
     public static String movedTo(final Settings settings, final String host, final boolean isHostShared) {
         final AdminSettings told = of(settings, ":0");
@@ -51,7 +52,10 @@ public final class AdminEndpoint {
         return told.port() == 0 || isHostShared ? moved : moved + ':' + told.port();
     }
 
-    /** The address that a listener binds to on another server's host: all addresses stay all, and loopback stays loopback. */
+    /**
+     * Returns the bind address for a listener that moves to {@code host}. Wildcard and loopback addresses keep their
+     * meaning.
+     */
     public static String movedHost(final String bound, final String host) {
         if (bound.matches("0\\.0\\.0\\.0|[0:]*:[0:]*")) {
             return HostPort.bracketed(bound);
@@ -59,7 +63,10 @@ public final class AdminEndpoint {
         return ResponseChannel.isLoopback(bound) && !ResponseChannel.isLoopback(host) ? "localhost" : host;
     }
 
-    /** Any free one where the server's is no port: the server says what is wrong with its endpoint. */
+    /**
+     * Returns an endpoint's port, or 0 (any free port) if the endpoint is invalid. The server reports that error
+     * itself.
+     */
     private static int portOf(final String endpoint) {
         final String own = endpoint.isEmpty() ? Key.SERVER_ENDPOINT.defaultText() : endpoint;
         try {

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Values of the cluster's configuration as people write and read them; the unit is the end of the key's name. */
+/** Parses and formats the values of cluster settings. The suffix of a key's name determines the unit. */
 public final class ClusterSetting {
     private static final BigDecimal PPM_PER_PERCENT = BigDecimal.valueOf(10_000);
     private static final Map<ConfigKey, List<String>> NAMED = Map.of(
@@ -29,10 +29,10 @@ public final class ClusterSetting {
     private ClusterSetting() {}
 
     /**
-     * A key that a person wrote.
+     * Looks up a key by name.
      *
-     * @param name as in {@code HIGH_WATER_PPM} or {@code high-water-ppm}.
-     * @throws IllegalArgumentException if there is none; names the nearest.
+     * @param name a name such as {@code HIGH_WATER_PPM} or {@code high-water-ppm}.
+     * @throws IllegalArgumentException if there is no such key; the message suggests the nearest one.
      */
     public static ConfigKey key(final String name) {
         final String wanted = name.toUpperCase(Locale.ROOT).replace('-', '_');
@@ -44,19 +44,19 @@ public final class ClusterSetting {
                         + NearestName.of(wanted, known.stream().map(Enum::name).toList())));
     }
 
-    /** All keys. */
+    /** Returns the keys of all cluster settings. */
     public static List<ConfigKey> keys() {
         return Stream.of(ConfigKey.values())
                 .filter(key -> key != ConfigKey.NULL_VAL && key != ConfigKey.SBE_UNKNOWN)
                 .toList();
     }
 
-    /** Values that are names, of any key. */
+    /** Returns the symbolic values of all settings, such as {@code NODE} and {@code AUTO}. */
     public static List<String> namedValues() {
         return NAMED.values().stream().flatMap(List::stream).distinct().sorted().toList();
     }
 
-    /** How a value is written. */
+    /** Describes the syntax of a setting's value. */
     public static String form(final ConfigKey key) {
         final List<String> names = NAMED.getOrDefault(key, List.of());
         final Quantity quantity = quantity(key);
@@ -65,11 +65,7 @@ public final class ClusterSetting {
                 : String.join("", names.stream().map(name -> name + ", or ").toList()) + quantity.form();
     }
 
-    /**
-     * A value for people, exact: {@link #value} reads it back.
-     *
-     * @return as in {@code 85 %}.
-     */
+    /** Formats a value with its unit, such as {@code 85 %}, so that {@link #value} parses it back exactly. */
     public static String text(final ConfigKey key, final long value) {
         final String name = key.name();
         final List<String> names = NAMED.getOrDefault(key, List.of());
@@ -98,10 +94,10 @@ public final class ClusterSetting {
     }
 
     /**
-     * A value that a person wrote.
+     * Parses a value into the setting's unit.
      *
-     * @param text as in {@code 85%}, {@code 256MiB} or {@code 15s}.
-     * @throws IllegalArgumentException if it is none; says how to write one.
+     * @param text a value such as {@code 85%}, {@code 256MiB} or {@code 15s}.
+     * @throws IllegalArgumentException if the text is invalid; the message shows the syntax.
      */
     public static long value(final ConfigKey key, final String text) {
         final List<String> names = NAMED.getOrDefault(key, List.of());
@@ -126,9 +122,10 @@ public final class ClusterSetting {
     }
 
     /**
-     * What was probably meant by a value that is far below the usual, for want of a unit.
+     * Suggests the intended value for a bare number that is far below the typical one, and so has probably lost its
+     * unit.
      *
-     * @return as in {@code 85 %}; empty where nothing is to be doubted.
+     * @return a value such as {@code 85 %}, or an empty string if the text is plausible.
      */
     public static String likelier(final ConfigKey key, final String text) {
         final Setting setting = Setting.ofCode(key.value());
@@ -138,7 +135,7 @@ public final class ClusterSetting {
         return setting != null && !likelier.isEmpty() && value(key, likelier) <= setting.maximum() ? likelier : "";
     }
 
-    /** The default, or what it stands for. */
+    /** Returns a setting's typical value: its default, or 10 % for the headroom limit, whose default is AUTO. */
     private static long usual(final Setting setting) {
         return setting == Setting.REBUILD_HEADROOM_MAX_PPM ? TENTH_PPM : setting.defaultValue();
     }

@@ -4,16 +4,16 @@ import io.stowage.server.config.Key;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The text of a configuration file: every key at its default, commented out, with what it means. */
+/** Generates the text of a configuration file that lists every key with its description. */
 public final class ConfigurationFile {
     private static final int WIDTH = 110;
 
     private ConfigurationFile() {}
 
     /**
-     * Writes all keys.
+     * Returns the file's text.
      *
-     * @param values of the keys that are set; the others are commented out at their defaults.
+     * @param values the keys to set; all others are commented out, with their defaults.
      */
     public static String text(final Map<Key, String> values) {
         final Map<Key, String> left = new HashMap<>(values);

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Where a server keeps its journal, secrets and configuration, and an agent its chunks. A mixin. */
+/**
+ * A picocli mixin that selects the data directory and configuration file. The directory holds a server's journal,
+ * secrets and configuration, or an agent's chunks.
+ */
 public final class DataDirectory {
     /** Name of the secrets file in a data directory. */
     public static final String SECRETS = "secrets";
@@ -34,10 +37,13 @@ public final class DataDirectory {
             description = "Configuration file. Default: " + Settings.FILE + " in the data directory, if it exists.")
     private @Nullable Path configuration;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public DataDirectory() {}
 
-    /** The directory, whether it is there or not. Links are followed, so that everybody means the same one. */
+    /**
+     * Returns the absolute path of the data directory, which need not exist. Symbolic links are resolved, so that all
+     * processes use the same path.
+     */
     public Path path() {
         final Path path = (told == null ? defaultPath() : told).toAbsolutePath().normalize();
         try {
@@ -48,8 +54,8 @@ public final class DataDirectory {
     }
 
     /**
-     * The directory, or where it holds nothing but the members of a cluster, that of one of them: its configuration names all. For
-     * commands that speak to the cluster.
+     * Returns the directory whose configuration a client command should use: the data directory, or the first member's
+     * if it is only the parent of {@code member-N} directories. Any member's configuration lists all members.
      */
     public Path ofServerOrMember() {
         final Path path = path();
@@ -70,8 +76,8 @@ public final class DataDirectory {
     }
 
     /**
-     * Fails where a directory was told that is not there, for a command that would look elsewhere for a server otherwise: a slip of
-     * the pen must not lead to another one.
+     * Throws if an explicitly specified directory does not exist, so that a typing error cannot make a command fall
+     * back to another server.
      */
     public void requireThere() {
         if (isTold() && !Files.isDirectory(path())) {
@@ -80,12 +86,12 @@ public final class DataDirectory {
         }
     }
 
-    /** Whether the directory was named, by the option or the variable. */
+    /** Returns whether the directory was specified with {@code --dir} or the environment variable. */
     public boolean isTold() {
         return told != null || !variable().isEmpty();
     }
 
-    /** The directory, created if it is not there. */
+    /** Creates the data directory if necessary, and returns its real path. */
     public Path create() {
         final Path path = path();
         try {
@@ -99,16 +105,17 @@ public final class DataDirectory {
         }
     }
 
-    /** The configuration file: the one that was told, or that of the directory if it is there; null for none. */
+    /**
+     * Returns the {@code --config} file, or else the data directory's configuration file if it exists, or else null.
+     */
     public @Nullable Path configurationFile() {
         return configurationFile(path());
     }
 
     /**
-     * The configuration file for a directory.
+     * Returns the {@code --config} file, or else the given directory's configuration file if it exists, or else null.
      *
-     * @param path of {@link #path()} or {@link #ofServerOrMember()}.
-     * @return the one that was told, or that of the directory if it is there; null for none.
+     * @param path the result of {@link #path()} or {@link #ofServerOrMember()}.
      */
     public @Nullable Path configurationFile(final Path path) {
         if (configuration != null) {

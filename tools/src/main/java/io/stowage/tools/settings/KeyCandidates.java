@@ -3,9 +3,9 @@ package io.stowage.tools.settings;
 import io.stowage.server.config.Key;
 import java.util.Iterator;
 
-/** For the shell: the keys of the configuration file, each ready for its value. */
+/** Shell completion for {@code -D}: the keys of the configuration file, each followed by an equals sign. */
 public final class KeyCandidates implements Iterable<String> {
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public KeyCandidates() {}
 
     @Override

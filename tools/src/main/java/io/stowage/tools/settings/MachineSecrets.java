@@ -9,17 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Secrets files for the machines that speak to servers, beside the one that servers have: each holds what is needed there and nothing else, so that whoever gets hold of a
- * storage node has no more than the secret of chunks.
+ * The per-role secrets files for client machines. Each holds only its role's secret, so that a compromised storage
+ * node, for example, reveals only the chunk secret.
  */
 public enum MachineSecrets {
     /** Storage nodes, where {@code stowage agent} runs. */
     AGENT("agent", Role.CHUNK),
-    /** Services that place extents. */
+    /** Machines that run an extent manager. */
     EXTENT_MANAGER("extent-manager", Role.EXTENT_MANAGER),
-    /** Where people run commands. */
+    /** Machines on which administrators run commands. */
     OPERATOR("operator", Role.OPERATOR),
-    /** The service that moves members, removes nodes and the like. */
+    /** The machine of the external control service. */
     SERVICE_MANAGER("service-manager", Role.SERVICE_MANAGER);
 
     private final String machine;
@@ -30,22 +30,22 @@ public enum MachineSecrets {
         this.role = role;
     }
 
-    /** What the machine is, as its file's name ends: like {@code agent}. */
+    /** Returns the role's name as used in file names, such as {@code agent}. */
     public String machine() {
         return machine;
     }
 
-    /** Where its file stands: path, whether it is there or not. */
+    /** Returns the path of this role's secrets file in a directory. The file need not exist. */
     public Path in(final Path folder) {
         return folder.resolve("secrets." + machine);
     }
 
-    /** The secret that such a machine needs, without the others. */
+    /** Returns only this role's secret. */
     public Secrets of(final Secrets all) {
         return all.only(role);
     }
 
-    /** Those files that are there already, and would be in the way. */
+    /** Returns the per-role secrets files that already exist in a directory. */
     public static List<Path> existing(final Path folder) {
         final List<Path> found = new ArrayList<>();
         for (final MachineSecrets each : values()) {
@@ -56,7 +56,7 @@ public enum MachineSecrets {
         return found;
     }
 
-    /** Writes those files that are not there, for the roles that have a secret; returns them. */
+    /** Writes the missing secrets files of the roles that have a secret, and returns their paths. */
     public static List<Path> writeMissing(final Path folder, final Secrets secrets) {
         final List<Path> written = new ArrayList<>();
         for (final MachineSecrets each : values()) {
@@ -68,7 +68,7 @@ public enum MachineSecrets {
         return written;
     }
 
-    /** Writes the files of all kinds of machines. */
+    /** Writes the secrets files of all roles. */
     public static void write(final Path folder, final Secrets secrets) {
         for (final MachineSecrets each : values()) {
             SecretsFile.write(each.in(folder), secrets.only(each.role));

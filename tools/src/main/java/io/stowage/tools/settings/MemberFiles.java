@@ -29,8 +29,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files that members of a cluster start with: for each a data directory with a configuration that names all of them, and the same
- * secrets; and beside them those of the machines that speak to members.
+ * Creates and finds the data directories of cluster members. Each has the shared secrets and a configuration that lists
+ * all members. The clients' secrets files are in the common parent directory.
  */
 public final class MemberFiles {
     private static final Pattern NAME = Pattern.compile("member-(\\d+)");
@@ -40,12 +40,12 @@ public final class MemberFiles {
     private MemberFiles() {}
 
     /**
-     * Writes the files of all members. Replaces nothing.
+     * Creates the data directories of all members, with new secrets. It overwrites nothing.
      *
-     * @param root     folder that gets a folder for each member.
-     * @param settings that their configurations have besides, the same for all.
-     * @return their data directories, in the order of their numbers.
-     * @throws ToolException if one of them is there already, or cannot be written.
+     * @param root the parent of the members' directories.
+     * @param settings additional settings for every member.
+     * @return the data directories, ordered by member ID.
+     * @throws ToolException if one already exists or cannot be written.
      */
     public static List<Path> write(
             final Path root, final MemberEndpoints endpoints, final UUID clusterId, final Map<Key, String> settings) {
@@ -58,11 +58,11 @@ public final class MemberFiles {
     }
 
     /**
-     * The same with secrets that clients have already.
+     * Creates the data directories of all members, with the given secrets. It overwrites nothing.
      *
-     * @param root     folder that gets a folder for each member.
-     * @param settings that the configuration of a member has besides.
-     * @return their data directories, in the order of their numbers.
+     * @param root the parent of the members' directories.
+     * @param settings returns a member's additional settings.
+     * @return the data directories, ordered by member ID.
      */
     public static List<Path> write(
             final Path root,
@@ -110,24 +110,24 @@ public final class MemberFiles {
                 existing + " already exists and was not changed; choose another directory with --dir, or move it away");
     }
 
-    /** Data directory of a member below a common folder: path, whether it is there or not. */
+    /** Returns the path of a member's data directory under {@code root}, which need not exist. */
     public static Path directory(final Path root, final int member) {
         return root.resolve("member-" + member);
     }
 
-    /** Whether a data directory below a common folder is that of a member. */
+    /** Returns whether a directory is named {@code member-N} for the given member. */
     public static boolean isOf(final Path directory, final int member) {
         return directory.endsWith("member-" + member);
     }
 
-    /** Whether a directory has the name of a member's below a common parent. */
+    /** Returns whether a directory is named {@code member-N} for any N. */
     public static boolean isMemberDirectory(final Path directory) {
         return directory.getFileName() != null && number(directory) >= 0;
     }
 
     /**
-     * Directory of a member's media driver: the one that it was last started with, wherever that setting came from. Before its first start, the one that its
-     * configuration names, or the default.
+     * Returns the Aeron directory that a member was last started with. Before its first start, returns the configured
+     * or default one.
      */
     public static String aeronDirectory(final Path directory) {
         final String used =
@@ -142,9 +142,8 @@ public final class MemberFiles {
     }
 
     /**
-     * Which member has its state in a data directory.
-     *
-     * @return its number; none where no member was started yet, or where it was moved by a member list, and may live elsewhere.
+     * Returns the ID of the member whose state is in a data directory. The result is empty if no member has started
+     * there, or if the member list has moved it, so that it may run elsewhere.
      */
     public static OptionalInt livesIn(final Path directory) {
         final OptionalInt member = configuredMember(directory);
@@ -154,7 +153,9 @@ public final class MemberFiles {
         return isHere ? member : OptionalInt.empty();
     }
 
-    /** The member's number, from its configuration or else from its last start; none if neither gives it. */
+    /**
+     * Returns the member ID from a directory's configuration, or else from its last start; empty if neither has one.
+     */
     public static OptionalInt configuredMember(final Path directory) {
         final Path file = directory.resolve(Settings.FILE);
         final String told =
@@ -163,9 +164,10 @@ public final class MemberFiles {
     }
 
     /**
-     * Finds the members of this machine: a data directory itself, or those below a common folder.
+     * Finds the local members' data directories: the {@code member-N} subdirectories of {@code path}, or else
+     * {@code path} itself if it is a data directory.
      *
-     * @return data directories, in the order of their numbers; empty if there are none.
+     * @return the directories ordered by member ID; empty if there are none.
      */
     public static List<Path> find(final Path path) {
         if (!Files.isDirectory(path)) {

@@ -22,13 +22,16 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the configuration into the context of a host. Most values go there as they are; those here have to be looked up or taken apart. */
+/**
+ * Builds the launch context of a standalone server or cluster member from the settings. Most values are passed through;
+ * this class handles those that need parsing or a file lookup.
+ */
 public final class ServerSettings {
     private static final int MAX_PORT = 65_535;
 
     private ServerSettings() {}
 
-    /** The context. */
+    /** Returns the context of a standalone server. */
     public static StandaloneServer.Context context(final Settings settings, final Path directory) {
         final StandaloneServer.Context context = new StandaloneServer.Context(
                         config(settings, directory, key -> !key.section().equals("cluster")))
@@ -46,9 +49,9 @@ public final class ServerSettings {
     }
 
     /**
-     * The context of a member of a cluster.
+     * Returns the context of a cluster member.
      *
-     * @param member number that was told; null: that of the configuration.
+     * @param member the member ID from the command line, or null to use the configured one.
      */
     public static ClusterMemberContext memberContext(
             final Settings settings, final Path directory, final @Nullable Integer member) {
@@ -100,7 +103,7 @@ public final class ServerSettings {
             if (told.equals("none") || endpoint.isEmpty()) {
                 return StandaloneServer.Context.NO_DATAGRAMS;
             }
-            // The server says what is wrong with its endpoint, where something is.
+            // An invalid endpoint is reported by the server itself.
             final int port = told.equals("next")
                     ? Protocol.nextPort(HostPort.parseLenient(endpoint).port())
                     : Integer.parseInt(told);
@@ -127,12 +130,18 @@ public final class ServerSettings {
         }
     }
 
-    /** How much the engine holds; a journal is replayed with the limits it was written with. */
+    /**
+     * Returns the engine's configured table limits. A journal must be replayed with the limits that it was written
+     * with.
+     */
     public static Limits limits(final Settings settings) {
         return settings.config(Key.ofSection("limits")).limits();
     }
 
-    /** Those of a server that stands alone: unless told otherwise, it goes on with as many extent managers as its directory has had room for. */
+    /**
+     * Returns the table limits of a standalone server. Unless it is configured, the limit on extent managers is the one
+     * stored in the data directory, or else the standalone default.
+     */
     private static Limits limitsOfOne(final Settings settings, final Path directory) {
         final Limits limits = limits(settings);
         if (settings.isTold(Key.LIMIT_EXTENT_MANAGERS)) {

@@ -22,7 +22,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that the simulator finds faults, and prints what it took. */
+/**
+ * Runs mutation tests: injects faults into the engine, and prints how many seeds the simulator needs to detect each.
+ */
 final class MutationReport {
     private final Terminal terminal;
     private final boolean json;
@@ -37,7 +39,7 @@ final class MutationReport {
         this.steps = steps;
     }
 
-    /** Each fault on one of the threads; the results in the order of the faults. */
+    /** Checks the faults in parallel, prints the results in the order of the fault list, and returns the exit code. */
     int run(final List<Fault> faults, final int threads, final boolean shrinks) {
         final Progress progress = new Progress(terminal);
         try (ExecutorService executor = Executors.newFixedThreadPool(Math.min(threads, faults.size()))) {

@@ -3,13 +3,13 @@ package io.stowage.tools.sim;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Seeds one after the other. */
+/** An inclusive range of simulation seeds. */
 record SeedRange(long from, long to) {
     long size() {
         return to - from + 1;
     }
 
-    /** Reads {@code 1..2000}, or {@code 2000} for the same. */
+    /** Parses a range such as {@code 1..2000}. A single number N means 1..N. */
     static final class Converter implements ITypeConverter<SeedRange> {
         private static final long LARGEST = 1_000_000_000L;
 
@@ -23,7 +23,7 @@ record SeedRange(long from, long to) {
                     return range;
                 }
             } catch (final NumberFormatException notANumber) {
-                // Said below, as all else that is no range.
+                // Reported below, like any other invalid range.
             }
             throw new TypeConversionException("it is written like 1..2000 or 2000, not '" + value + "'");
         }

@@ -13,7 +13,7 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Many simulations, one a thread; what comes of them is handed on by the thread that waits for all. */
+/** Runs many simulations on worker threads, and delivers their results on the calling thread. */
 final class SeedRuns {
     private static final long POLL_MS = 100;
 
@@ -25,10 +25,10 @@ final class SeedRuns {
     private final BooleanSupplier goesOn;
 
     /**
-     * Nothing runs yet.
+     * Creates the runner without starting it.
      *
-     * @param seeds      still to be run, empty at the end; asked by one thread at a time.
-     * @param simulation of a seed, called by several threads.
+     * @param seeds supplies the next seed, or empty at the end; never called concurrently.
+     * @param simulation runs one seed; called concurrently.
      */
     SeedRuns(
             final Supplier<OptionalLong> seeds,
@@ -39,7 +39,7 @@ final class SeedRuns {
         this.goesOn = goesOn;
     }
 
-    /** Runs until there are no more seeds, or it shall not go on. */
+    /** Runs simulations until the seeds are exhausted or a stop is requested. */
     void run(final int threads, final Consumer<SimulationResult> observer, final Runnable between) {
         working.set(threads);
         for (int i = 1; i <= threads; i++) {

@@ -23,7 +23,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Simulations: one seed, a range of them, or fresh ones for some minutes. */
+/**
+ * {@code stowage sim}: runs the deterministic simulator for one seed, a range of seeds, or consecutive seeds until a
+ * time limit.
+ */
 @Command(
         name = "sim",
         description =
@@ -133,7 +136,7 @@ public final class Sim implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Sim() {}
 
     @Override

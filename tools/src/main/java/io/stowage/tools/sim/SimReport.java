@@ -21,9 +21,9 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs simulations and prints what came of them, for people or for programs. */
+/** Runs simulations and prints their results as text or JSON. */
 final class SimReport {
-    /** In place of a count of seeds. */
+    /** The expected seed count of a run that is limited by time instead. */
     static final long UNTIL_THE_TIME_IS_OVER = -1;
 
     private static final int BAR_WIDTH = 30;
@@ -48,7 +48,10 @@ final class SimReport {
         this.simulation = simulation;
     }
 
-    /** One seed; a fresh one is named before, so that it is known whatever happens. */
+    /**
+     * Runs one seed and returns the exit code. A randomly chosen seed is printed first, so that it is known even after
+     * a crash.
+     */
     int one(final long seed, final boolean isFresh) {
         if (isFresh && !json) {
             terminal.line("seed " + seed);
@@ -73,7 +76,10 @@ final class SimReport {
         return result.violations().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    /** Many seeds, until there are no more or it shall end. */
+    /**
+     * Runs seeds in parallel until they are exhausted or the run is stopped, prints the totals, and returns the exit
+     * code.
+     */
     int many(final Supplier<OptionalLong> seeds, final Running running, final int threads, final long expected) {
         final SimTotals totals = new SimTotals();
         final Progress progress = new Progress(terminal);
@@ -102,7 +108,7 @@ final class SimReport {
         return totals.failures().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 
-    /** The first failure made small, if that is wanted. */
+    /** Shrinks the first failure to a minimal reproduction. Returns empty if nothing failed or shrinking is off. */
     private Optional<Shrunk> shrunk(final List<SimulationResult> results) {
         final Optional<SimulationResult> failed = results.stream()
                 .filter(result -> !result.violations().isEmpty())
@@ -118,7 +124,7 @@ final class SimReport {
         return small;
     }
 
-    /** Prints a small failure for people. */
+    /** Prints a shrunk failure and how to reproduce it. */
     static void print(final Terminal terminal, final Shrunk small) {
         terminal.line("the smallest run found: stowage sim " + small.arguments());
         terminal.line("  " + small.violation());

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The sums of many simulations. */
+/** Accumulates the counters and failures of many simulations. */
 final class SimTotals {
     private final SortedMap<String, Long> faults = new TreeMap<>();
     private final SortedMap<String, Long> seen = new TreeMap<>();
@@ -48,7 +48,7 @@ final class SimTotals {
         return grants;
     }
 
-    /** In the order in which they were found. */
+    /** Returns the failed runs, in the order in which they finished. */
     List<SimulationResult> failures() {
         return failures;
     }
@@ -73,7 +73,7 @@ final class SimTotals {
                 Math.round(seconds * 10) / 10.0);
     }
 
-    /** A table of what was injected and what was seen. */
+    /** Returns a table with the counts of injected faults and observed events. */
     String table() {
         final List<Row> rows = new ArrayList<>();
         faults.forEach((kind, count) -> rows.add(new Row("fault", kind, count)));

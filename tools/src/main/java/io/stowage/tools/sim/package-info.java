@@ -1,7 +1,4 @@
-/**
- * {@code stowage sim}: the deterministic simulator on the command line, one seed, a range of seeds, or fresh ones until the
- * time is over.
- */
+/** {@code stowage sim}: the command line of the deterministic simulator. */
 @NullMarked
 package io.stowage.tools.sim;
 

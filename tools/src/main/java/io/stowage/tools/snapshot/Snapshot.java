@@ -18,7 +18,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Publishes a snapshot in a data directory, whether a server runs on it or not. */
+/**
+ * {@code stowage snapshot}: builds a snapshot from a data directory's journal, whether or not its server is running.
+ */
 @Command(
         name = "snapshot",
         description = "Save the state in the data directory, so that the next start has less to replay.",
@@ -37,7 +39,7 @@ public final class Snapshot implements Runnable {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Snapshot() {}
 
     @Override

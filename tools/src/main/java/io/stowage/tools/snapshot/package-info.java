@@ -1,4 +1,4 @@
-/** {@code stowage snapshot}. */
+/** {@code stowage snapshot}: writes a snapshot into a data directory. */
 @NullMarked
 package io.stowage.tools.snapshot;
 

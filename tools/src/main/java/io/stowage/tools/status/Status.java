@@ -6,10 +6,10 @@ import io.stowage.common.text.Page;
 import io.stowage.tools.connect.ListCommand;
 import picocli.CommandLine.Command;
 
-/** Health at a glance. */
+/** {@code stowage status}: prints a summary of the cluster's health and space. */
 @Command(name = "status", description = "Health and space of the cluster at a glance.")
 public final class Status extends ListCommand {
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Status() {}
 
     @Override

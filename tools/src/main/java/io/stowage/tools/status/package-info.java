@@ -1,4 +1,4 @@
-/** {@code stowage status}. */
+/** {@code stowage status}: a summary of the cluster's health and space. */
 @NullMarked
 package io.stowage.tools.status;
 

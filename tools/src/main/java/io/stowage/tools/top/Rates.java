@@ -3,16 +3,16 @@ package io.stowage.tools.top;
 import io.stowage.client.blocking.ClusterStatus;
 
 /**
- * What a cluster does in a second.
+ * A cluster's activity per second.
  *
- * @param commands  that it decides.
- * @param logBytes  that its log grows by.
- * @param allocated bytes of both tiers that are allocated; negative: given back.
+ * @param commands the commands processed.
+ * @param logBytes the growth of the log.
+ * @param allocated the net bytes allocated in both tiers; negative if more was released.
  */
 public record Rates(long commands, long logBytes, long allocated) {
     private static final long MS_PER_SECOND = 1_000;
 
-    /** By the clock of the cluster; nothing where it has not moved. */
+    /** Computes the rates between two samples, using the cluster's clock. They are zero if it has not advanced. */
     public static Rates between(final ClusterStatus earlier, final ClusterStatus later) {
         final long ms = later.timeMs() - earlier.timeMs();
         return ms <= 0

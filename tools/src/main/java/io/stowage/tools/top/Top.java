@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A live view of the whole cluster. */
+/** {@code stowage top}: shows a live view of the whole cluster. */
 @Command(
         name = "top",
         description = {
@@ -25,7 +25,10 @@ import picocli.CommandLine.Option;
 public final class Top extends ClientCommand {
     private static final double REDRAW_SECONDS = 2;
 
-    /** A look at all chunks costs the server time. */
+    /**
+     * The interval between queries of all chunks. It is longer than the redraw interval, because these queries are
+     * expensive for the server.
+     */
     private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long FIRST_MS = 1_000;
@@ -41,7 +44,7 @@ public final class Top extends ClientCommand {
     private @Nullable Recovery recovery;
     private long lookedNs;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Top() {}
 
     @Override
@@ -71,7 +74,7 @@ public final class Top extends ClientCommand {
         return Page.of(page.json(), look -> page.text(look, height));
     }
 
-    /** The load is what changes between two looks. */
+    /** Takes a first status sample and waits one second, because rates need two samples. */
     private static ClusterStatus first(final BlockingOperator operator) {
         final ClusterStatus status = operator.status();
         final long startNs = System.nanoTime();

@@ -35,24 +35,24 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One page of the live view.
+ * One screen of {@code stowage top}.
  *
- * @param seen     a look at everything, some seconds old.
- * @param rates    of the last seconds.
- * @param status   as it is now.
- * @param recovery as old as the look.
+ * @param seen the full cluster state, which may be several seconds old.
+ * @param rates the activity since the previous screen.
+ * @param status the current cluster status.
+ * @param recovery the rebuild progress, queried together with {@code seen}.
  */
 public record TopPage(Observation seen, Rates rates, ClusterStatus status, Recovery recovery) {
     private static final int BAR_WIDTH = 16;
     private static final int FINDINGS = 4;
     private static final int LISTED = 20;
 
-    /** Head and empty line of each table. */
+    /** The lines taken by the two tables' headings and the blank lines before them. */
     private static final int AROUND_TABLES = 4;
 
     private static final int LEAST_ROWS = 2;
 
-    /** A node with its chunks, and how much is wrong with them. */
+    /** A node with the total usage and severity score of its chunks. */
     private record Host(NodeRow node, Usage usage, int trouble) {}
 
     Map<String, @Nullable Object> json() {
@@ -74,7 +74,7 @@ public record TopPage(Observation seen, Rates rates, ClusterStatus status, Recov
         return json;
     }
 
-    /** No longer than a screen is high. */
+    /** Formats the page, shortening the tables to fit {@code height} lines. */
     public String text(final Look look, final int height) {
         final List<String> lines = new ArrayList<>(head(look));
         final List<Problem> problems = Diagnosis.of(seen).problems();
@@ -88,7 +88,7 @@ public record TopPage(Observation seen, Rates rates, ClusterStatus status, Recov
                 .filter(pool -> !pool.isEmpty())
                 .min(PoolSafety.WORST_FIRST)
                 .ifPresent(pool -> addSafety(lines, pool, look));
-        // The last line is the cursor's.
+        // Leave the last line for the cursor.
         final int rows = Math.max(2 * LEAST_ROWS, height - 1 - lines.size() - AROUND_TABLES);
         final int hostRows = Math.max(LEAST_ROWS, Math.min(rows / 3, hosts().size()));
         lines.add("");
@@ -126,7 +126,7 @@ public record TopPage(Observation seen, Rates rates, ClusterStatus status, Recov
                 cut("recovery  " + recovery.brief(), look));
     }
 
-    /** The screen has space for one pool: the one that survives least. */
+    /** Adds the survival and rebuild lines of one pool. The screen has space only for the least protected one. */
     private void addSafety(final List<String> lines, final PoolSafety pool, final Look look) {
         final Tier tier = pool.row().tier();
         final String label =
@@ -138,12 +138,12 @@ public record TopPage(Observation seen, Rates rates, ClusterStatus status, Recov
                         "rebuild   " + label + HeadroomWords.rebuild(row, seen).getFirst(), look)));
     }
 
-    /** Of all pools and both tiers. */
+    /** Returns the total fill of all pools and both tiers. */
     private Fill fill() {
         return Fill.of(seen.headroom(), seen.fleet(), row -> true);
     }
 
-    /** A line that goes on below would push the last ones off the screen. */
+    /** Truncates a line to the screen width, because wrapping would push other lines off the screen. */
     private static String cut(final String line, final Look look) {
         return DisplayWidth.of(line) <= look.width()
                 ? line
@@ -178,7 +178,7 @@ public record TopPage(Observation seen, Rates rates, ClusterStatus status, Recov
                 .toList();
     }
 
-    /** The worst has the most. */
+    /** Returns a chunk's severity score for sorting: 0 if it is healthy and in service, and higher for worse states. */
     private static int trouble(final ChunkRow chunk) {
         final int byHealth =
                 chunk.health() == Health.HEALTHY ? 0 : 10 + chunk.health().value();

@@ -1,4 +1,4 @@
-/** {@code stowage top}. */
+/** {@code stowage top}: a live view of the cluster. */
 @NullMarked
 package io.stowage.tools.top;
 

@@ -30,16 +30,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Where everything stands. */
+/** {@code stowage topology}: shows the hierarchy of failure domains. */
 @Command(
         name = "topology",
         description = "Topology: show.",
         subcommands = {TopologyCommand.Show.class})
 public final class TopologyCommand extends Group {
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public TopologyCommand() {}
 
-    /** The tree of zones, racks, bricks, nodes and chunks. */
+    /** Prints the tree of zones, racks, bricks, nodes and chunks. */
     @Command(
             name = "show",
             description = {
@@ -47,7 +47,7 @@ public final class TopologyCommand extends Group {
                 "Filters select chunks, and totals cover only those chunks. --sort orders entries that have the same parent."
             })
     static final class Show extends ListCommand {
-        /** More lines than anybody reads on a screen. */
+        /** The most lines that the default depth may produce on a terminal. */
         private static final int MANY = 200;
 
         @Option(
@@ -84,7 +84,10 @@ public final class TopologyCommand extends Group {
             return TopologyTree.of(leaves, down, branches -> chosen.sort(branches, TopologyTree.COLUMNS));
         }
 
-        /** In a file nothing is left out. */
+        /**
+         * Returns the default depth: the deepest that stays within the line limit on a terminal, and the full depth
+         * otherwise.
+         */
         private Depth readable(final List<Leaf> leaves) {
             return Stream.of(Depth.CHUNK, Depth.NODE, Depth.RACK)
                     .filter(down ->
@@ -130,7 +133,7 @@ public final class TopologyCommand extends Group {
             return new Listing<>(leaves, leaf -> Map.of(), columns, "no topology yet: no node is registered");
         }
 
-        /** Zones, racks and bricks with a chosen chunk. */
+        /** Returns, as JSON, the zones, racks and bricks that contain a selected chunk or node. */
         private static List<Map<String, @Nullable Object>> json(
                 final List<DomainRow> domains, final List<Leaf> leaves) {
             final Map<String, Usage> usage = new HashMap<>();

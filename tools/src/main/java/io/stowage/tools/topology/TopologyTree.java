@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Zones, racks, bricks, nodes and chunks below each other, each with what is there in all. */
+/** Builds the indented tree of zones, racks, bricks, nodes and chunks, with the totals of each subtree. */
 final class TopologyTree {
     static final List<Column<Branch>> COLUMNS = List.of(
             Column.<Branch>word("NAME", branch -> "  ".repeat(branch.indent()) + branch.name())
@@ -39,7 +39,7 @@ final class TopologyTree {
         this.order = order;
     }
 
-    /** How far down a tree goes. */
+    /** The lowest level that the tree shows. */
     enum Depth {
         ZONE,
         RACK,
@@ -48,7 +48,7 @@ final class TopologyTree {
         CHUNK
     }
 
-    /** A chunk where it stands, or a node without any. */
+    /** A chunk with its node, or a node without chunks. */
     record Leaf(NodeRow node, @Nullable ChunkRow chunk) {
         Usage usage() {
             return chunk == null ? Usage.NONE : Usage.of(chunk);
@@ -66,9 +66,9 @@ final class TopologyTree {
     record Branch(int indent, String name, int nodes, Usage usage, String state, List<Leaf> leaves) {}
 
     /**
-     * Draws a tree.
+     * Returns the lines of the tree.
      *
-     * @param order of what stands below the same place; it gets them sorted by name.
+     * @param order reorders siblings, which it receives sorted by name.
      */
     static List<Branch> of(final List<Leaf> leaves, final Depth depth, final UnaryOperator<List<Branch>> order) {
         final TopologyTree tree = new TopologyTree(depth, order);
@@ -108,7 +108,10 @@ final class TopologyTree {
         return groups;
     }
 
-    /** Empty only for a node that has no brick, and for one that has no chunk. */
+    /**
+     * Returns the grouping key for a level. The key is empty at BRICK level for a node without a brick, and at CHUNK
+     * level for a node without chunks.
+     */
     private static Function<Leaf, String> key(final Depth level) {
         return switch (level) {
             case ZONE -> leaf -> '/' + leaf.node().zone();

@@ -1,4 +1,4 @@
-/** {@code stowage topology}. */
+/** {@code stowage topology}: shows the hierarchy of failure domains. */
 @NullMarked
 package io.stowage.tools.topology;
 

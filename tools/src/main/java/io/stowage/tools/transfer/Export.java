@@ -26,7 +26,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Writes the state as lines of a scenario, which 'stowage import' makes a data directory of. */
+/**
+ * {@code stowage export}: prints the state as scenario lines, from which {@code stowage import} can create a data
+ * directory.
+ */
 @Command(
         name = "export",
         description = {
@@ -43,7 +46,7 @@ public final class Export implements Runnable {
     @Mixin
     private JournalSource source = new JournalSource();
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Export() {}
 
     @Override
@@ -143,7 +146,10 @@ public final class Export implements Runnable {
         }
     }
 
-    /** A chunk whose place another one has taken has no port, and cannot be registered without: it gets the highest free one. */
+    /**
+     * Returns the chunk's port, or an unused high port if it has none because another chunk took over its address.
+     * Registration requires a port.
+     */
     private static int port(final Map<String, String> chunk, final Set<String> addresses) {
         final int own = Integer.parseInt(of(chunk, "port"));
         if (own != 0) {

@@ -43,7 +43,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Makes a data directory of lines that tell a state: the way in for whoever has a system of their own. */
+/**
+ * {@code stowage import}: creates a data directory from JSON lines that describe a state, for example to migrate from
+ * another system.
+ */
 @Command(
         name = "import",
         description = {
@@ -76,7 +79,7 @@ public final class Import implements Runnable {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Import() {}
 
     @Override
@@ -88,7 +91,7 @@ public final class Import implements Runnable {
         final Settings settings = Settings.load(
                 directory.configurationFile(path), Invocation.of(spec).overrides());
         final int[] ems = ems();
-        // Where a line is wrong, nothing of it is left in the directory.
+        // Use a work directory, so that an invalid line leaves no partial state behind.
         final Path work = path.resolve("importing");
         IoUtil.delete(work.toFile(), true);
         final StandaloneServer.Context context =
@@ -141,7 +144,10 @@ public final class Import implements Runnable {
         }
     }
 
-    /** Nothing is placed before each of them has told what it holds. */
+    /**
+     * Returns the IDs of the extent managers in the file. The new server places no data until each of them has
+     * reported.
+     */
     private int[] ems() {
         final Set<Integer> ems = new TreeSet<>();
         try (BufferedReader lines = open()) {
@@ -194,7 +200,10 @@ public final class Import implements Runnable {
         }
     }
 
-    /** The engine takes a repeated address for a replaced disk. In a list of chunks it is a mistake. */
+    /**
+     * Throws if two lines register a chunk at the same address. The engine would treat that as a replaced disk, but in
+     * an import it is a mistake.
+     */
     private void requireUnique(
             final int number, final JsonNode line, final JsonNode reply, final Map<String, String> registered) {
         if (!line.path("command").asString("").equals("registerChunk")) {

@@ -1,4 +1,4 @@
-/** A state as lines of text: out of a data directory, and into a new one. */
+/** {@code stowage export} and {@code stowage import}: convert between a data directory and JSON lines. */
 @NullMarked
 package io.stowage.tools.transfer;
 

@@ -9,8 +9,8 @@ import io.stowage.common.text.Text;
 import io.stowage.tools.cli.Terminal;
 
 /**
- * Makes a fresh cluster of one machine fit for trying things: replicas may share the node, and extents are small enough that
- * a few hundred fit on each chunk. A cluster that is not fresh is left as it is.
+ * Configures a new single-machine cluster for trial use: replicas may share the node, and extents are small enough that
+ * a few hundred fit on each chunk. An existing cluster is left unchanged.
  */
 final class FirstStart {
     private static final long SPREAD_CHUNK = 0;
@@ -29,7 +29,10 @@ final class FirstStart {
         fresh = status.nodes() == 0 && status.chunks() == 0;
     }
 
-    /** With a node of its own for each replica, one machine could not place a second one. */
+    /**
+     * Sets {@code MIN_SPREAD} to {@code CHUNK} on a new cluster, because a single node could not otherwise hold a
+     * second replica.
+     */
     void allowOneNode() {
         if (fresh) {
             operator.configure(ConfigKey.MIN_SPREAD, SPREAD_CHUNK).orThrow();
@@ -37,7 +40,10 @@ final class FirstStart {
         }
     }
 
-    /** The largest power of two, up to the usual 256 MiB, of which the smallest chunk holds some hundreds. */
+    /**
+     * Reduces a new cluster's extent size to the largest power of two that fits 512 times on the smallest chunk, within
+     * 1 to 256 MiB.
+     */
     void sizeExtents(final NodeAgent agent) {
         if (!fresh) {
             return;

@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What up shows while it runs: a page that is redrawn on a screen, a line now and then elsewhere. */
+/**
+ * The status display of {@code stowage up}: a page that is redrawn on a terminal, or otherwise a periodic status line.
+ */
 final class LiveView {
     private static final double REDRAW_SECONDS = 1;
     private static final double LINE_SECONDS = 10;
@@ -45,14 +47,14 @@ final class LiveView {
         this.server = server;
     }
 
-    /** A chunk and what the server counts there. */
+    /** A local chunk, and the server's space accounting for it. */
     private record Row(ChunkAgent chunk, @Nullable SpaceRow space) {}
 
     void showIfDue(final double elapsedSeconds) {
         if (elapsedSeconds < dueSeconds) {
             return;
         }
-        // What was said at start stays on the screen for a while.
+        // The first redraw is delayed, so that the startup messages can be read.
         dueSeconds = elapsedSeconds + (terminal.isScreen() ? REDRAW_SECONDS : LINE_SECONDS);
         if (isFirst && terminal.isScreen()) {
             isFirst = false;

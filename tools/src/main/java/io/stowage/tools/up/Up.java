@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** A server and the agent of this machine in one process, with a live view, until a signal. */
+/** {@code stowage up}: runs a server and this machine's agent in one process, with a live view, until it is stopped. */
 @Command(
         name = "up",
         description =
@@ -55,7 +55,7 @@ public final class Up implements Runnable {
     @Option(names = "--no-view", description = "Print only startup and shutdown messages, without the live view.")
     private boolean noView;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public Up() {}
 
     @Override
@@ -77,7 +77,7 @@ public final class Up implements Runnable {
                 firstStart.allowOneNode();
                 try (NodeAgent agent = agentOptions.start(settings, directory, connection)) {
                     settle(running, operator, agent, server);
-                    // Told to end before the chunks were taken: their sizes are not known.
+                    // False if stopped before the chunks were accepted, in which case their sizes are unknown.
                     if (agent.isSettled()) {
                         firstStart.sizeExtents(agent);
                         welcome(terminal, agent, directory, server.adminUrl());

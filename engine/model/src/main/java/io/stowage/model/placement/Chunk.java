@@ -7,10 +7,10 @@ import io.stowage.codecs.Tier;
 import io.stowage.model.space.Space;
 
 /**
- * All that placement may know of a chunk.
+ * The state of a chunk as input to the placement rules.
  *
- * @param running commands in its last keepalive, plus the repositions assigned to it since.
- * @param score   of its health, 0 to {@link #SOUND}.
+ * @param running the running commands in its last keepalive, plus the repositions assigned to it since.
+ * @param score the health score, from 0 to {@link #SOUND}.
  */
 public record Chunk(
         int id,
@@ -23,10 +23,10 @@ public record Chunk(
         Space capacity,
         Space performance,
         int score) {
-    /** The score of a chunk that is well. */
+    /** The health score of a chunk whose disk is not degraded. */
     public static final int SOUND = 100;
 
-    /** A chunk that is well. */
+    /** Creates a chunk with the full health score. */
     public Chunk(
             final int id,
             final int pool,
@@ -44,17 +44,23 @@ public record Chunk(
         return score < SOUND;
     }
 
-    /** As much of a capacity as counts for the draw and the load. No hard rule reads it. */
+    /**
+     * Scales a capacity by the health score, for random sampling and load comparison. The hard rules use the unscaled
+     * capacity.
+     */
     public long weighed(final long capacityBytes) {
         return isAiling() ? capacityBytes / SOUND * score : capacityBytes;
     }
 
-    /** Whether its state lets it take new segments. */
+    /** Returns whether the chunk's state allows new segments. */
     public boolean isReady() {
         return adminState == AdminState.IN_USE && health == Health.HEALTHY && isolation == Isolation.NONE;
     }
 
-    /** Whether it takes no segments now, and is expected back: in maintenance, silent or starting. */
+    /**
+     * Returns whether the chunk accepts no segments now but is expected to return: it is in maintenance, disconnected
+     * or initializing.
+     */
     public boolean isAway() {
         return !isReady()
                 && adminState == AdminState.IN_USE
@@ -63,7 +69,7 @@ public record Chunk(
                 && health != Health.WARNING;
     }
 
-    /** As it is once it is back. */
+    /** Returns a copy of this chunk that is healthy and not isolated. */
     Chunk back() {
         return new Chunk(
                 id, pool, place, adminState, Health.HEALTHY, Isolation.NONE, running, capacity, performance, score);
@@ -73,7 +79,7 @@ public record Chunk(
         return tier == Tier.PERFORMANCE ? performance : capacity;
     }
 
-    /** The domain of a level that it is part of. */
+    /** Returns the ID of the chunk's failure domain at the given level. */
     public int domain(final Level level) {
         return switch (level) {
             case CHUNK -> id;

@@ -12,17 +12,23 @@ public record Cluster(Settings settings, SequencedMap<Integer, Chunk> chunks) {
         return Objects.requireNonNull(chunks.get(id), () -> "unknown chunk " + id);
     }
 
-    /** The chunks of a pool, whatever their state. */
+    /** Returns the chunks of a pool, in any state. */
     public List<Chunk> inPool(final int pool) {
         return chunks.values().stream().filter(chunk -> chunk.pool() == pool).toList();
     }
 
-    /** What two segments of an extent never share: a node, or with {@code MIN_SPREAD = CHUNK} a chunk. */
+    /**
+     * Returns the level of the domain that two segments of an extent must not share: node, or chunk with
+     * {@code MIN_SPREAD = CHUNK}.
+     */
     public Level apart() {
         return settings.value(ConfigKey.MIN_SPREAD) == 1 ? Level.NODE : Level.CHUNK;
     }
 
-    /** How many of the segments on these chunks stand in a domain. One on a chunk that is not registered stands nowhere. */
+    /**
+     * Counts the segments that lie in a failure domain, given the chunk ID of each segment. Unregistered chunks are
+     * ignored.
+     */
     long segmentsIn(final List<Integer> placed, final Level level, final int domain) {
         long segments = 0;
         for (final Integer id : placed) {

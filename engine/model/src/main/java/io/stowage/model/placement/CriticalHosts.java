@@ -7,11 +7,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The hosts that every further extent of a kind needs: they have room for at least as many segments as extents still fit. An extent
- * that leaves one out strands its room. From level 2 of the rules on.
+ * Finds the critical hosts, which every further extent of a kind must use to avoid stranding free space. A host is
+ * critical if it has space for at least as many segments as the number of extents that still fit. Applies from feature
+ * level 2.
  *
- * <p>A host is here what two segments never share: a node; with {@code MIN_SPREAD = CHUNK} a chunk; with strict spread a zone, or a
- * rack where a zone is preferred.
+ * <p>A host is the domain that two segments must not share: normally a node; a chunk with {@code MIN_SPREAD = CHUNK};
+ * with strict spread a zone, or a rack if a zone is preferred.
  */
 public final class CriticalHosts {
     private final Cluster cluster;
@@ -20,7 +21,7 @@ public final class CriticalHosts {
     private final Set<Integer> critical = new TreeSet<>();
     private final boolean isAnyGood;
 
-    /** Finds them, in the cluster as it is before the extent's first segment. */
+    /** Finds the critical hosts from the cluster's state before the extent's first segment is placed. */
     public CriticalHosts(final Cluster cluster, final Request request) {
         this.cluster = cluster;
         this.request = request;
@@ -37,7 +38,10 @@ public final class CriticalHosts {
         isAnyGood = critical.size() >= request.segments();
     }
 
-    /** Not to a lone segment; and not where strict spread has too few hosts, so that segments share them. */
+    /**
+     * Returns false for an extent of one segment, and if strict spread has too few hosts, so that segments must share
+     * them.
+     */
     private boolean applies() {
         final long hosts = cluster.inPool(request.pool()).stream()
                 .map(chunk -> chunk.domain(host))
@@ -58,11 +62,12 @@ public final class CriticalHosts {
     }
 
     /**
-     * Of the feasible chunks, those among which the preferences decide: the ones on critical hosts that have no segment yet. A preferred
-     * chunk may come first, if it leaves a segment for each of them.
+     * Narrows the feasible chunks to those on critical hosts that have no segment of the extent yet. A preferred chunk
+     * may take the first segment if one segment remains for each critical host.
      *
-     * <p>Where there are enough critical hosts for all segments, any of them will do. Else the extent takes them one by one, in an order
-     * that the rules leave open: so the preferences decide on the host of the chunk that was {@code chosen}.
+     * <p>If there are enough critical hosts for all segments, any of them is acceptable. Otherwise the extent uses them
+     * one by one in an unspecified order, so the result is limited to the host of {@code chosen}, the chunk that the
+     * engine picked.
      */
     public List<Chunk> among(final List<Chunk> feasible, final List<Integer> placed, final Chunk chosen) {
         final List<Chunk> needed = feasible.stream()

@@ -5,9 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Which chunks may take the next segment of an extent. {@code placed} are the chunks of its segments so far, existing ones first. */
+/**
+ * The constraints that determine which chunks may take the next segment of an extent. In all methods, {@code placed}
+ * lists the chunks of the extent's segments so far, existing ones first.
+ */
 public record HardRules(Cluster cluster, Request request) {
-    /** A rebuilt segment may stand where it was lost only if it can stand nowhere else: the disk may be a new one. */
+    /**
+     * Returns the chunks that satisfy all constraints. The chunk that lost a segment, whose disk may have been
+     * replaced, is returned for its rebuild only if no other chunk is feasible.
+     */
     public List<Chunk> feasible(final List<Integer> placed) {
         final List<Chunk> feasible = cluster.chunks().values().stream()
                 .filter(chunk -> fits(chunk) && allows(chunk, placed))
@@ -18,17 +24,19 @@ public record HardRules(Cluster cluster, Request request) {
         return elsewhere.isEmpty() ? feasible : elsewhere;
     }
 
-    /** Whether the segment stays within every limit of space. */
+    /** Returns whether the segment stays within all space limits of the chunk. */
     public boolean fits(final Chunk chunk) {
         return request.room(cluster, chunk) >= request.segmentBytes();
     }
 
-    /** Whether a chunk keeps all rules but those of space. */
+    /** Returns whether a chunk satisfies all rules except the space limits. */
     public boolean allows(final Chunk chunk, final List<Integer> placed) {
         return brokenBy(chunk, placed).isEmpty();
     }
 
-    /** The first rule that a chunk breaks, in words, space aside; empty: none. */
+    /**
+     * Describes the first rule that a chunk violates, ignoring space limits. Returns an empty string if there is none.
+     */
     public String brokenBy(final Chunk chunk, final List<Integer> placed) {
         if (!chunk.isReady()) {
             return "it is not ready for new segments";
@@ -55,7 +63,10 @@ public record HardRules(Cluster cluster, Request request) {
                 .orElse("");
     }
 
-    /** Whether a chunk is there for such requests at all, whatever its space and the extent. */
+    /**
+     * Returns whether a chunk is ready, is in the requested pool and offers the tier, regardless of free space and
+     * siblings.
+     */
     public boolean isOffered(final Chunk chunk) {
         return chunk.isReady()
                 && chunk.pool() == request.pool()
@@ -63,8 +74,9 @@ public record HardRules(Cluster cluster, Request request) {
     }
 
     /**
-     * Strict spread wants a new zone as long as the pool has one, then a new rack, then a new brick. The pool has the domains of
-     * all its registered chunks, whatever their state, space and tiers. Where a zone is preferred, zones may be shared.
+     * Returns the level at which strict spread requires an unused domain: zone while the pool has an unused one, then
+     * rack, then brick. All registered chunks of the pool count, regardless of state, space and tiers. Zones may be
+     * shared if a zone is preferred.
      */
     private Optional<Level> strictLevel(final List<Integer> placed) {
         if (!request.isStrict()) {
@@ -81,16 +93,19 @@ public record HardRules(Cluster cluster, Request request) {
         return cluster.segmentsIn(placed, level, chunk.domain(level)) > 0;
     }
 
-    /** The most segments that an extent can get: the request must be granted if that is enough. */
+    /**
+     * Returns the chunk IDs of a largest set of further segments that can be placed. The request must be granted if the
+     * set is large enough.
+     */
     public List<Integer> mostSegments(final List<Integer> placed) {
         return mostSegments(
                 cluster.chunks().values().stream().filter(this::fits).toList(), placed);
     }
 
     /**
-     * The most segments that an extent can get on some chunks, whatever their space. Each takes a domain of its own out of the way
-     * of the next ones, and domains of one level do not overlap: whichever chunk is taken, no other domain is lost. So any order
-     * finds the most.
+     * Returns the IDs of a largest subset of {@code chunks} that can take further segments, ignoring free space. A
+     * greedy choice is optimal in any order, because each segment uses up one domain and the domains of a level do not
+     * overlap.
      */
     public List<Integer> mostSegments(final List<Chunk> chunks, final List<Integer> placed) {
         final List<Integer> all = new ArrayList<>(placed);

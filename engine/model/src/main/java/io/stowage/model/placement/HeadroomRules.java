@@ -14,23 +14,24 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How far new data may fill a tier of a pool, so that a lost chunk, node, brick or rack can be rebuilt. From level 3 of the rules on.
- * What the chunks hold may grow up to the largest of
+ * Limits how far new data may fill a tier of a pool, so that a lost chunk, node, brick or rack can be rebuilt. Applies
+ * from feature level 3. The limit is the largest of:
  *
- * <pre>
- *  what fits without the worst domain
- *  what fits if each chunk leaves the share free that a rebuild may cost
- *  what fits on a domain and one node less than an extent needs: if that were all, nothing could be rebuilt
- * </pre>
+ * <ul>
+ *   <li>the bytes that fit without the domain whose loss costs the most;
+ *   <li>the bytes that fit if each chunk leaves the maximum headroom share free;
+ *   <li>the bytes that fit on one domain plus {@code width - 1} other hosts, a layout in which no rebuild would be
+ *       possible.
+ * </ul>
  *
- * <p>of all registered chunks, whatever state they are in. What fits depends on how many segments an extent has; of all widths in use
- * the one that allows the most counts.
+ * <p>All registered chunks count, in any state. The limit depends on the extent width; the width in use that allows the
+ * most applies.
  */
 public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
-    /** No headroom is kept. */
+    /** The result of {@link #left} when rebuild headroom is disabled. */
     public static final long UNLIMITED = Long.MAX_VALUE;
 
-    /** Bytes that new data may still take; negative: it has taken too much. */
+    /** Returns the bytes that new data may still use; negative if the limit is exceeded. */
     public long left(final Set<Integer> widths) {
         final int kept = (int) cluster.settings().value(ConfigKey.REBUILD_HEADROOM);
         if (kept == 0) {
@@ -61,7 +62,10 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
                 Settings.ppm(fitting(all, width), MILLION - pricePpm()));
     }
 
-    /** What fits on a domain and the largest of the other hosts, one less than an extent needs: without the domain, none would fit there. */
+    /**
+     * Returns the bytes that fit on the hosts of one domain plus the {@code width - 1} largest other hosts. Without the
+     * domain, those hosts could hold no extent.
+     */
     private static long beyondRebuild(final Map<Integer, Long> lost, final Map<Integer, Long> left, final int width) {
         final List<Long> hosts = new ArrayList<>(lost.values());
         left.entrySet().stream()
@@ -73,12 +77,12 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
         return width * Packing.extents(hosts, width);
     }
 
-    /** Bytes of extents that fit on chunks if they are empty. */
+    /** Returns the total segment bytes of the extents of this width that would fit on the chunks if they were empty. */
     public long fitting(final Collection<Chunk> chunks, final int width) {
         return width * Packing.extents(hosts(chunks).values(), width);
     }
 
-    /** Capacity by node, or by chunk where the segments of an extent may share a node. */
+    /** Returns the capacity in bytes by node, or by chunk if the segments of an extent may share a node. */
     private Map<Integer, Long> hosts(final Collection<Chunk> chunks) {
         final Level apart = cluster.apart();
         return chunks.stream()
@@ -87,7 +91,10 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
                         Collectors.summingLong(chunk -> chunk.space(tier).capacity())));
     }
 
-    /** What counts of what the chunks hold: copies under way are counted where they are read, and a chunk that has shrunk holds no more than its size. */
+    /**
+     * Returns the allocated bytes that count against the limit. A copy in progress counts only at its source, and a
+     * chunk that has shrunk counts at most its capacity.
+     */
     public long held() {
         return cluster.inPool(pool).stream()
                 .map(chunk -> chunk.space(tier))
@@ -95,7 +102,10 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
                 .sum();
     }
 
-    /** What a rebuild may cost: where nobody says so, a tenth for a chunk, and any price for whoever asks for more than that. */
+    /**
+     * Returns the largest share of capacity that may be kept free as headroom. Unless configured, it is 10 % for the
+     * loss of a chunk and 100 % for larger domains.
+     */
     public long pricePpm() {
         final long told = cluster.settings().value(ConfigKey.REBUILD_HEADROOM_MAX_PPM);
         final boolean isChunk = cluster.settings().value(ConfigKey.REBUILD_HEADROOM) == 1;

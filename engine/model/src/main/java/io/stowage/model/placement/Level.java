@@ -1,8 +1,8 @@
 package io.stowage.model.placement;
 
-/** Levels of a failure domain, from the smallest; their order is that of the setting REBUILD_HEADROOM, from 1. */
+/** The levels of failure domains, smallest first. The value of the setting REBUILD_HEADROOM is the ordinal plus 1. */
 public enum Level {
-    /** A chunk alone. */
+    /** A single chunk. */
     CHUNK,
     /** A machine. */
     NODE,
@@ -13,7 +13,7 @@ public enum Level {
     /** A zone. */
     ZONE;
 
-    /** The next larger level; a zone has none. */
+    /** Returns the next larger level. Must not be called on ZONE. */
     Level around() {
         return values()[ordinal() + 1];
     }

@@ -10,14 +10,15 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Which of the candidates that were drawn is the less loaded, were each given the segment.
+ * Compares randomly sampled candidate chunks by the load that each would have with the new segment.
  *
- * @param cluster as it is before the extent's first segment: all of them go by the same measure.
+ * @param cluster the state before the extent's first segment is placed, so that all its segments use the same load
+ *     metric.
  */
 public record LoadRules(Cluster cluster, Request request) {
     private static final long MIB = 1 << 20;
 
-    /** The winner first. Of equals, the one that was drawn first wins. */
+    /** Orders chunks by ascending load. In a tie, the chunk that was sampled first wins. */
     public Comparator<Chunk> lighterFirst() {
         return Comparator.comparingInt(this::running)
                 .thenComparingDouble(this::prioritizedShare)
@@ -25,7 +26,10 @@ public record LoadRules(Cluster cluster, Request request) {
                         request.kind().isThin() && !isPoolAmple() ? this::promisedShare : this::filledShare);
     }
 
-    /** What protects data should be written soon, so it goes where the fewest commands run. */
+    /**
+     * Returns the chunk's running commands for a rebuild or temporary replica, which should be written soon; 0 for
+     * other requests.
+     */
     private int running(final Chunk chunk) {
         return request.protects() ? chunk.running() : 0;
     }
@@ -37,14 +41,20 @@ public record LoadRules(Cluster cluster, Request request) {
                 : 0;
     }
 
-    /** Allocated / capacity by the health score, in whole MiB; the segment is rounded up, so that it always counts. */
+    /**
+     * Returns allocated space, including the new segment, divided by health-weighted capacity. Both are in whole MiB;
+     * the segment is rounded up so that it always counts.
+     */
     private double filledShare(final Chunk chunk) {
         final Space space = request.space(chunk);
         final long allocatedMib = space.allocated() / MIB + Math.ceilDiv(request.segmentBytes(), MIB);
         return (double) allocatedMib / Math.max(1, chunk.weighed(space.capacity()) / MIB);
     }
 
-    /** Where space is scarce, sparse thin segments that may fill up should not meet on one chunk. */
+    /**
+     * Returns the larger of the fill ratio and the used share of the oversubscription limit. When space is scarce, this
+     * keeps sparse thin segments, which may grow, from accumulating on one chunk.
+     */
     private double promisedShare(final Chunk chunk) {
         final Space space = request.space(chunk);
         return Math.max(filledShare(chunk), shareOfLimit(space.nominal(), space, OVERSUBSCRIPTION_PPM));

@@ -6,13 +6,17 @@ import io.stowage.model.space.Space;
 import java.util.List;
 
 /**
- * How a moved replica follows its volume and its preferred zone, from level 4 on.
+ * The rules for moving a replica to the node where its volume is attached, and for keeping it in its preferred zone.
+ * They apply from feature level 4.
  *
- * @param request whose existing segments are the siblings.
- * @param node    where the volume is attached, as in {@link Place#node}.
+ * @param request the request, whose existing segments are the replica's siblings.
+ * @param node the node where the volume is attached, as in {@link Place#node}.
  */
 public record LocalityRules(Cluster cluster, Request request, Chunk source, int node) {
-    /** The emptiest sound chunks of the node that stay at or below {@code LOCALITY_LOAD_PPM}; none if the node has a replica. */
+    /**
+     * Returns the node's emptiest chunks that are not degraded and would stay at or below {@code LOCALITY_LOAD_PPM};
+     * none if the node already has a replica.
+     */
     public List<Chunk> localChunks() {
         if (isLocal() || hasLocalSibling()) {
             return List.of();
@@ -28,13 +32,19 @@ public record LocalityRules(Cluster cluster, Request request, Chunk source, int 
         return chunks.stream().filter(chunk -> fillAfter(chunk) == least).toList();
     }
 
-    /** Whether a locality or balance move may go to a chunk: it keeps the spread, and takes no segment out of a preferred zone that needs it. */
+    /**
+     * Returns whether a locality or balance move to this chunk preserves the spread and takes no segment out of a
+     * preferred zone that needs it.
+     */
     public boolean keepsSpreadAndZone(final Chunk chunk) {
         return new MoveRules(cluster, request, source).keepsSpread(chunk)
                 && (!isZoneShort() || !isInZone(source) || isInZone(chunk));
     }
 
-    /** Whether balance must leave the replica: it is the only local one, and its sound chunk would end below the limit of locality plus a gap. */
+    /**
+     * Returns whether balance must leave the replica in place: it is the only local one, its chunk is not degraded, and
+     * the move would take that chunk below {@code LOCALITY_LOAD_PPM + BALANCE_START_PPM}.
+     */
     public boolean isKept() {
         final Settings settings = cluster.settings();
         final Space space = request.space(source);

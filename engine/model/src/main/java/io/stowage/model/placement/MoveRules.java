@@ -8,17 +8,23 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Where a segment goes that is moved off a chunk.
+ * The rules for choosing the destination of a segment that is moved off a chunk.
  *
- * @param request whose existing segments are the siblings, and which prefers no zone.
+ * @param request a request without a preferred zone, whose existing segments are the siblings.
  */
 public record MoveRules(Cluster cluster, Request request, Chunk source) {
-    /** Whether the segment meets no more of its siblings on a chunk than now: in its zone, its rack, its brick, and on its node. */
+    /**
+     * Returns whether, on this chunk, the segment would share each failure domain with no more siblings than it does at
+     * its source.
+     */
     public boolean keepsSpread(final Chunk chunk) {
         return Stream.of(Level.values()).allMatch(level -> met(chunk, level) <= met(source, level));
     }
 
-    /** Of the chunks that may gain it, those that are well and keep the spread; of these the best by spread; of these the emptiest. */
+    /**
+     * Returns the best destinations among {@code gaining}: chunks that are not degraded and preserve the spread,
+     * narrowed to the best by spread, and then to the emptiest.
+     */
     public List<Chunk> best(final List<Chunk> gaining, final ToDoubleFunction<Chunk> fill) {
         final List<Chunk> spread = new PreferenceRules(cluster, request, request.existing())
                 .spread(gaining.stream()
@@ -31,8 +37,9 @@ public record MoveRules(Cluster cluster, Request request, Chunk source) {
     }
 
     /**
-     * Of an evacuation, from level 4 on: the chunks for whose sake it does not go to one that lowers the spread. They are well, keep the spread and have
-     * as good room; they take the segment now, or are {@link Chunk#isAway away} while the source {@link #mayWait may wait}.
+     * Returns the chunks that an evacuation must prefer to a destination that lowers the spread, from feature level 4.
+     * They are not degraded, preserve the spread, and stay below the high-water mark if that destination does. They are
+     * ready now, or are {@link Chunk#isAway temporarily unavailable} while the source {@link #mayWait may wait}.
      */
     public List<Chunk> ratherThan(final Chunk lowering) {
         final HardRules rules = new HardRules(cluster, request);
@@ -45,7 +52,7 @@ public record MoveRules(Cluster cluster, Request request, Chunk source) {
                 .toList();
     }
 
-    /** Whether the segment is safe where it is. */
+    /** Returns whether the source is healthy enough for the move to be delayed. */
     public boolean mayWait() {
         return source.health() == Health.HEALTHY && source.isolation() != Isolation.SUBHEALTH && source.score() > 0;
     }

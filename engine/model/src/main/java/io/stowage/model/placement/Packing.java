@@ -2,13 +2,14 @@ package io.stowage.model.placement;
 
 import java.util.Collection;
 
-/** How many extents fit on hosts of unequal sizes, if no two segments of an extent share a host. */
+/** Computes how many extents fit on hosts of unequal sizes if no two segments of an extent share a host. */
 final class Packing {
     private Packing() {}
 
     /**
-     * The largest n for which the hosts hold {@code width} x n, where none counts for more than n: a host has one segment of each
-     * extent at most. Found by trying; in the unit of the sizes, be that segments or bytes.
+     * Returns the largest n for which the sizes, each capped at n, add up to at least {@code width * n}. The cap
+     * applies because a host holds at most one segment of each extent. The result has the unit of the sizes: segments
+     * or bytes.
      */
     static long extents(final Collection<Long> sizes, final int width) {
         long least = 0;

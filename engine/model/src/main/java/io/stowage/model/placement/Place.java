@@ -1,8 +1,8 @@
 package io.stowage.model.placement;
 
-/** Where a chunk stands. Each number tells its domain from all others of the level. */
+/** The location of a chunk in the topology. Each ID is unique among the domains of its level. */
 public record Place(int zone, int rack, int brick, int node) {
-    /** A node that has no brick (0) is a brick of its own. */
+    /** Creates a location. A node without a brick (0) counts as a brick of its own. */
     public static Place of(final int zone, final int rack, final int brick, final int node) {
         return new Place(zone, rack, brick == 0 ? -node : brick, node);
     }

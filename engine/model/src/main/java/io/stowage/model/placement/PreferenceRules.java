@@ -7,23 +7,25 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Which of the feasible chunks are the best for the next segment of an extent. Each step narrows the choice, unless nothing would be
- * left.
+ * Selects the best of the feasible chunks for the next segment of an extent. Each step narrows the choice, unless no
+ * chunk would be left.
  *
- * @param placed chunks of the extent's segments so far, existing ones first.
+ * @param placed the chunks of the extent's segments so far, existing ones first.
  */
 public record PreferenceRules(Cluster cluster, Request request, List<Integer> placed) {
-    /** How much room a chunk has, best first. */
+    /** The classes of free space on a chunk, best first. */
     public enum Room {
-        /** For a whole extent, and it stays at or below the high-water mark. */
+        /** A whole extent fits without exceeding the high-water mark. */
         WHOLE_BELOW_HIGH_WATER,
-        /** For a whole extent. */
+        /** A whole extent fits, but exceeds the high-water mark. */
         WHOLE,
-        /** For less. */
+        /** Less than a whole extent fits. */
         LESS
     }
 
-    /** The chunks among which chance and {@link LoadRules load} decide. */
+    /**
+     * Applies all steps, and returns the chunks from which one is chosen by random sampling and {@link LoadRules load}.
+     */
     public List<Chunk> candidates(final List<Chunk> feasible) {
         if (isRenewedInPlace(feasible)) {
             return List.of(cluster.chunk(request.preferredChunk()));
@@ -32,19 +34,22 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
         return mustTakePreferred(best) ? List.of(cluster.chunk(request.preferredChunk())) : roomiest(best);
     }
 
-    /** Before all steps: a rebuilt segment goes to the chunk that it prefers, however full, unless another one is better by zone or spread. */
+    /**
+     * Returns whether a rebuilt segment skips all steps and goes to its preferred chunk. It does so however full that
+     * chunk is, if it is feasible and no other is better by zone or spread.
+     */
     public boolean isRenewedInPlace(final List<Chunk> feasible) {
         return request.isReposition()
                 && request.protects()
                 && spread(inPreferredZone(feasible)).stream().anyMatch(chunk -> chunk.id() == request.preferredChunk());
     }
 
-    /** The best by room, then zone, then spread. */
+    /** Returns the best chunks by free space class, then preferred zone, then spread. */
     public List<Chunk> best(final List<Chunk> feasible) {
         return spread(inPreferredZone(roomy(feasible)));
     }
 
-    /** Step 1: the chunks of the best class of room. */
+    /** Step 1: keeps the chunks in the best free space class. */
     public List<Chunk> roomy(final List<Chunk> chunks) {
         return least(chunks, chunk -> room(chunk).ordinal());
     }
@@ -58,8 +63,9 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
     }
 
     /**
-     * Step 2: the preferred zone until it has the majority (of two segments one), then the others. A preferred chunk outside of it
-     * gets one of the segments that belong elsewhere, so the extent starts there.
+     * Step 2: keeps the chunks in the preferred zone until it has a majority of the segments (or one of two), and then
+     * those in other zones. If the preferred chunk is outside that zone, the first segment is placed outside too, so
+     * that the chunk can take it.
      */
     private List<Chunk> inPreferredZone(final List<Chunk> chunks) {
         final int zone = request.preferredZone();
@@ -82,7 +88,10 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
                 && preferred.place().zone() != zone;
     }
 
-    /** Step 3: the largest domain without a segment of the extent; of these, where the domain around it has the fewest. */
+    /**
+     * Step 3: keeps the chunks in unused domains, at the largest level that has a domain without a segment of the
+     * extent. Of these, keeps those whose parent domain has the fewest segments.
+     */
     List<Chunk> spread(final List<Chunk> chunks) {
         for (final Level level : List.of(Level.ZONE, Level.RACK, Level.BRICK, Level.NODE, Level.CHUNK)) {
             final List<Chunk> unused = those(chunks, chunk -> segmentsBeside(chunk, level) == 0);
@@ -97,7 +106,10 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
         return cluster.segmentsIn(placed, level, chunk.domain(level));
     }
 
-    /** Step 4: the preferred chunk gets the first segment, if it is still among the best, well, and not too full. */
+    /**
+     * Step 4: returns whether the preferred chunk gets the first segment. It must still be among the best, not
+     * degraded, and not too full.
+     */
     public boolean mustTakePreferred(final List<Chunk> best) {
         return request.isFirst(placed)
                 && best.stream()
@@ -105,13 +117,16 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
                         .anyMatch(chunk -> staysBelow(ConfigKey.LOCALITY_LOAD_PPM, chunk, request.segmentBytes()));
     }
 
-    /** Step 5: the most room, where no chunk holds a whole extent; else all, for the load decides. */
+    /**
+     * Step 5: if no chunk has space for a whole extent, keeps those with the most free space. Otherwise keeps all, and
+     * load decides.
+     */
     public List<Chunk> roomiest(final List<Chunk> best) {
         final boolean isTight = best.stream().allMatch(chunk -> room(chunk) == Room.LESS);
         return isTight ? least(best, chunk -> -request.room(cluster, chunk)) : best;
     }
 
-    /** Whether a chunk, with some more bytes, is filled to at most the share that a setting names. */
+    /** Returns whether a chunk, with {@code bytes} added, is filled to at most the share given by the setting. */
     boolean staysBelow(final ConfigKey threshold, final Chunk chunk, final long bytes) {
         final Space space = request.space(chunk);
         return space.allocated() + bytes <= cluster.settings().share(space.capacity(), threshold);

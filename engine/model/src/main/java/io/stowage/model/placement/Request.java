@@ -7,13 +7,13 @@ import io.stowage.model.space.Space;
 import java.util.List;
 
 /**
- * What is asked for one extent. Chunks are named by their ids, and 0 stands for none.
+ * A placement request for one extent. Chunks are given by ID, and 0 means none.
  *
- * @param segments      that are asked for.
- * @param protects      for a rebuilt segment or a temporary replica.
+ * @param segments the number of segments to place.
+ * @param protects true for a rebuilt segment or a temporary replica.
  * @param preferredZone as in {@link Place#zone}.
- * @param formerPlace   the chunk that lost the segment which is rebuilt; it is among the excluded ones.
- * @param existing      chunks of the segments that the extent has already.
+ * @param formerPlace the chunk that lost the segment being rebuilt; it is also in {@code excluded}.
+ * @param existing the chunks of the segments that the extent already has.
  */
 public record Request(
         int pool,
@@ -29,7 +29,7 @@ public record Request(
         List<Integer> excluded,
         List<Integer> existing) {
 
-    /** Segments that the extent has afterwards. */
+    /** Returns the number of segments that the extent has once the request is granted. */
     public int width() {
         return existing.size() + segments;
     }
@@ -38,17 +38,17 @@ public record Request(
         return kind.tier();
     }
 
-    /** The tier of a chunk that is asked for. */
+    /** Returns the chunk's space figures for the requested tier. */
     public Space space(final Chunk chunk) {
         return chunk.space(tier());
     }
 
-    /** The largest segment of this kind that fits on a chunk within every limit of space. */
+    /** Returns the size in bytes of the largest segment of this kind that fits within all space limits of the chunk. */
     public long room(final Cluster cluster, final Chunk chunk) {
         return new LimitRules(cluster.settings(), kind, protects, isReposition).room(space(chunk));
     }
 
-    /** Whether nothing but the existing segments is placed yet. */
+    /** Returns whether the next segment is the first that this request places. */
     public boolean isFirst(final List<Integer> placed) {
         return placed.size() == existing.size();
     }

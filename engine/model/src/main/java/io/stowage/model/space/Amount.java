@@ -1,27 +1,25 @@
 package io.stowage.model.space;
 
 /**
- * How much stands in a row.
+ * The segment counts and bytes in one row of a space report or reservation.
  *
- * @param bytes   nominal bytes of them.
- * @param rxBytes nominal bytes of them.
- * @param prefetchedBytes nominal bytes in stock; only a report has any.
+ * @param bytes the nominal bytes of the segments.
+ * @param rxBytes the nominal bytes of the reposition destinations.
+ * @param prefetchedBytes the nominal bytes of prefetched placements; nonzero only in a report.
  */
 public record Amount(long segments, long bytes, long rxSegments, long rxBytes, long prefetchedBytes) {
-    /** Nothing. */
     public static final Amount NONE = new Amount(0, 0, 0, 0);
 
-    /** Without stock. */
+    /** Creates an amount without prefetched placements. */
     public Amount(final long segments, final long bytes, final long rxSegments, final long rxBytes) {
         this(segments, bytes, rxSegments, rxBytes, 0);
     }
 
-    /** Segments without reposition destinations. */
+    /** Returns an amount of segments only, without reposition destinations. */
     public static Amount of(final long segments, final long bytes) {
         return new Amount(segments, bytes, 0, 0);
     }
 
-    /** The sum. */
     public Amount plus(final Amount other) {
         return new Amount(
                 segments + other.segments,
@@ -31,7 +29,7 @@ public record Amount(long segments, long bytes, long rxSegments, long rxBytes, l
                 prefetchedBytes + other.prefetchedBytes);
     }
 
-    /** The difference: what is left; negative where more was taken than there was. */
+    /** Subtracts field by field. Fields of the result may be negative. */
     public Amount minus(final Amount other) {
         return new Amount(
                 segments - other.segments,
@@ -41,27 +39,30 @@ public record Amount(long segments, long bytes, long rxSegments, long rxBytes, l
                 prefetchedBytes - other.prefetchedBytes);
     }
 
-    /** Reposition destinations. */
+    /** Returns an amount of reposition destinations only. */
     public static Amount rx(final long segments, final long bytes) {
         return new Amount(0, 0, segments, bytes);
     }
 
-    /** Nominal bytes of segments, reposition destinations and stock together, bytes. */
+    /** Returns the total nominal bytes of segments, reposition destinations and prefetched placements. */
     public long allBytes() {
         return bytes + rxBytes + prefetchedBytes;
     }
 
-    /** Whether some figure is below zero: true if more was taken than there was. */
+    /** Returns whether any figure of the segments or reposition destinations is negative. */
     public boolean isNegative() {
         return segments < 0 || bytes < 0 || rxSegments < 0 || rxBytes < 0;
     }
 
-    /** Whether a row can be like this: nothing is below zero, segments have bytes, and bytes have segments. */
+    /**
+     * Returns whether this is a valid row: nothing is negative, and each segment count is zero exactly if its bytes
+     * are.
+     */
     public boolean isWhole() {
         return !isNegative() && (segments == 0) == (bytes == 0) && (rxSegments == 0) == (rxBytes == 0);
     }
 
-    /** Whether nothing is there: true if all are zero. */
+    /** Returns whether all figures are zero. */
     public boolean isNone() {
         return equals(NONE);
     }

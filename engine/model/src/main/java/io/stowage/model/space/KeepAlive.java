@@ -4,19 +4,19 @@ import io.stowage.codecs.Tier;
 import java.util.Map;
 
 /**
- * A keepalive that was taken.
+ * A keepalive that the engine accepted.
  *
- * @param position of the log after it.
- * @param fence    that the chunk returned; negative: none.
- * @param tiers    that it offers, with their figures.
+ * @param position the log position after it.
+ * @param fence the fence that the chunk echoed; negative for none.
+ * @param tiers the tiers that the chunk offers, with their measurements.
  */
 public record KeepAlive(int chunk, long position, long fence, Map<Tier, TierReading> tiers) {
     /**
-     * Figures of one tier, bytes.
+     * The measurements of one tier, in bytes.
      *
-     * @param failed              of which failed.
-     * @param thinUsedNormal      measured bytes of NORMAL thin segments.
-     * @param thinUsedPrioritized measured bytes of PRIORITIZED thin segments.
+     * @param failed the part of the total that has failed.
+     * @param thinUsedNormal the measured bytes of NORMAL thin segments.
+     * @param thinUsedPrioritized the measured bytes of PRIORITIZED thin segments.
      */
     public record TierReading(long total, long failed, long thinUsedNormal, long thinUsedPrioritized) {}
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** What one extent manager reported last and has reserved since, row by row. */
+/** The rows of one extent manager's last space report and of its reservations since. */
 final class Ledger {
     private final Map<RowKey, Amount> reported = new HashMap<>();
     private final NavigableMap<Long, Map<RowKey, Amount>> pending = new TreeMap<>();
@@ -14,23 +14,26 @@ final class Ledger {
 
     Ledger() {}
 
-    /** Rows of the last report, with the deltas since. */
+    /** Returns the rows of the last report, with later deltas applied. */
     Map<RowKey, Amount> reported() {
         return reported;
     }
 
-    /** Rows reserved under a version. */
+    /** Returns the mutable rows reserved under a space version. */
     Map<RowKey, Amount> pending(final long version) {
         return pending.computeIfAbsent(version, absent -> new HashMap<>());
     }
 
-    /** Rows by version, of those that have any. */
+    /** Returns the reserved rows by space version, omitting versions without rows. */
     NavigableMap<Long, Map<RowKey, Amount>> pending() {
         pending.values().removeIf(Map::isEmpty);
         return pending;
     }
 
-    /** What an incarnation before has reserved is settled by the next report, whatever its version: it counts as lower than any. */
+    /**
+     * Records a connection. Reservations of earlier incarnations move to the lowest possible space versions, so that
+     * the next report covers them regardless of its version.
+     */
     void connected(final long newIncarnation) {
         if (newIncarnation > incarnation) {
             incarnation = newIncarnation;
@@ -40,7 +43,7 @@ final class Ledger {
         }
     }
 
-    /** Takes away all that was reserved below a version. */
+    /** Removes all reservations below a space version and returns their sums. */
     Map<RowKey, Amount> dropBelow(final long version) {
         final NavigableMap<Long, Map<RowKey, Amount>> below = pending.headMap(version, false);
         final Map<RowKey, Amount> dropped = new HashMap<>();

@@ -7,17 +7,17 @@ import static io.stowage.codecs.ConfigKey.PRIORITIZED_SHARE_PPM;
 import static io.stowage.codecs.ConfigKey.THIN_WATERMARK_PPM;
 
 /**
- * The limits of a chunk at decision time, for segments of one kind.
+ * The space limits that a chunk must meet to receive a segment of one space class.
  *
- * @param protects for a rebuilt segment or a temporary replica, which may use more of the chunk than new data.
+ * @param protects true for a rebuilt segment or a temporary replica, which may use more of the chunk than new data.
  */
 public record LimitRules(Settings settings, SegmentKind kind, boolean protects, boolean isReposition) {
-    /** Whether a segment stays within every limit. */
+    /** Returns whether a segment of this size stays within every limit. */
     public boolean fits(final Space space, final long bytes) {
         return bytes <= room(space);
     }
 
-    /** The largest segment that fits; negative where a limit is passed already. */
+    /** Returns the size in bytes of the largest segment that fits; negative if a limit is already exceeded. */
     public long room(final Space space) {
         final long capacity = space.capacity();
         long room = settings.without(capacity, protects ? HEADROOM_PROTECT_PPM : HEADROOM_NEW_PPM) - space.allocated();

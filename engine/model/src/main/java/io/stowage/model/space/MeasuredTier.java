@@ -2,7 +2,10 @@ package io.stowage.model.space;
 
 import io.stowage.codecs.Priority;
 
-/** What keepalives tell of one tier of a chunk: capacity, measured bytes, and what waits to be measured. */
+/**
+ * The keepalive-based accounting of one tier of a chunk: capacity, measured thin bytes, and new thin bytes that no
+ * measurement covers yet.
+ */
 final class MeasuredTier {
     private final long[] used = new long[SpaceModel.PRIORITIES.size()];
     private final long[] fresh = new long[SpaceModel.PRIORITIES.size()];
@@ -29,13 +32,16 @@ final class MeasuredTier {
             aging[priority] = (isCovered ? 0 : aging[priority]) + fresh[priority];
             fresh[priority] = 0;
         }
-        // A generation that nothing joined since it was sealed needs no later seal.
+        // The aging bytes keep their fence position if none were added to them.
         if (isCovered || somethingJoins) {
             sealedAt = position;
         }
     }
 
-    /** Nobody measures it any more: no more is counted than the reports tell of. */
+    /**
+     * Handles a keepalive that omits this tier. No measurement will follow, so the thin bytes are capped at what the
+     * extent managers report.
+     */
     void leftOut(final Priority priority, final long reportedBytes) {
         final int at = priority.value();
         aging[at] = Math.min(aging[at], reportedBytes);
@@ -43,12 +49,12 @@ final class MeasuredTier {
         used[at] = Math.min(used[at], reportedBytes - aging[at] - fresh[at]);
     }
 
-    /** Bytes that the last keepalive told, failed ones too. */
+    /** Returns the total bytes in the last keepalive, including failed bytes. */
     long total() {
         return total;
     }
 
-    /** Valid bytes that the last keepalive told. */
+    /** Returns the total bytes in the last keepalive, minus failed bytes. */
     long capacity() {
         return capacity;
     }

@@ -10,7 +10,7 @@ public record SegmentKind(Tier tier, Provision provision, Priority priority) {
         return provision == Provision.THIN;
     }
 
-    /** Prioritized data has a limit of its own on the PERFORMANCE tier alone. */
+    /** Returns whether the limit on prioritized data applies, which it does only on the PERFORMANCE tier. */
     public boolean hasPrioritizedLimit() {
         return tier == Tier.PERFORMANCE && priority == Priority.PRIORITIZED;
     }

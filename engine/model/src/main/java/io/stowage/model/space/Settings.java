@@ -3,15 +3,15 @@ package io.stowage.model.space;
 import io.stowage.codecs.ConfigKey;
 import java.util.Map;
 
-/** The settings of a cluster that are in force. */
+/** The current settings of a cluster. */
 public record Settings(Map<ConfigKey, Long> values) {
-    /** All of an amount, in parts per million. */
+    /** 100 %, in parts per million. */
     public static final long MILLION = 1_000_000;
 
     /**
-     * A setting.
+     * Returns the value of a setting.
      *
-     * @throws IllegalStateException if the model was not told.
+     * @throws IllegalStateException if the setting was never passed to the model.
      */
     public long value(final ConfigKey key) {
         final Long value = values.get(key);
@@ -21,17 +21,20 @@ public record Settings(Map<ConfigKey, Long> values) {
         return value;
     }
 
-    /** The share of an amount that a setting names, rounded down. */
+    /** Returns the share of {@code bytes} given by a PPM setting, rounded down. */
     public long share(final long bytes, final ConfigKey key) {
         return ppm(bytes, value(key));
     }
 
-    /** What is left of an amount without the share that a setting names, rounded down. */
+    /** Returns {@code bytes} minus the share given by a PPM setting, rounded down. */
     public long without(final long bytes, final ConfigKey key) {
         return ppm(bytes, MILLION - value(key));
     }
 
-    /** So many parts per million of an amount, rounded down. In two parts, because the plain product overflows. */
+    /**
+     * Returns {@code bytes * parts / 1,000,000}, rounded down. Computed in two steps because the plain product can
+     * overflow.
+     */
     public static long ppm(final long bytes, final long parts) {
         return Math.multiplyExact(bytes / MILLION, parts) + bytes % MILLION * parts / MILLION;
     }

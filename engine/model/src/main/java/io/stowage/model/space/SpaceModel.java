@@ -16,10 +16,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Space by term as the specification tells it, kept as rows in plain collections.
+ * The reference model of space accounting, which computes each accounting term from rows in plain collections.
  *
- * <p>It is told what the engine took: it decides nothing about sessions, incarnations or versions that are refused. The
- * sums over all rows of a key are kept beside them; {@link #verify} computes them anew from the rows.
+ * <p>Callers pass only the commands that the engine accepted: the model does not validate sessions, incarnations or
+ * versions. It keeps running sums for each key, which {@link #verify} checks against the rows.
  */
 public final class SpaceModel {
     static final List<Priority> PRIORITIES = List.of(Priority.NORMAL, Priority.PRIORITIZED);
@@ -33,10 +33,9 @@ public final class SpaceModel {
     private final Map<Integer, Set<Tier>> offered = new HashMap<>();
     private final Map<ConfigKey, Long> settings = new EnumMap<>(ConfigKey.class);
 
-    /** A model of a cluster without chunks. */
+    /** Creates a model of a cluster without chunks. */
     public SpaceModel() {}
 
-    /** A setting changed. */
     public void configure(final ConfigKey key, final long value) {
         settings.put(key, value);
     }
@@ -45,7 +44,7 @@ public final class SpaceModel {
         return new Settings(settings);
     }
 
-    /** A chunk kept alive. */
+    /** Applies a chunk's keepalive. */
     public void keepAlive(final KeepAlive keepAlive) {
         for (final Tier tier : TIERS) {
             final MeasuredTier measuredTier = measuredTier(keepAlive.chunk(), tier);
@@ -60,29 +59,29 @@ public final class SpaceModel {
         offered.put(keepAlive.chunk(), Set.copyOf(keepAlive.tiers().keySet()));
     }
 
-    /** What a chunk may tell of a tier that must not grow: the same with no more than the total that was told last. */
+    /** Returns the reading capped at the total that the chunk last reported, for a tier that is not allowed to grow. */
     public KeepAlive.TierReading cutToKnown(final int chunk, final Tier tier, final KeepAlive.TierReading reading) {
         final long total = Math.min(reading.total(), total(chunk, tier));
         return new KeepAlive.TierReading(
                 total, Math.min(reading.failed(), total), reading.thinUsedNormal(), reading.thinUsedPrioritized());
     }
 
-    /** An extent manager made itself known. */
+    /** Records that an extent manager connected. */
     public void connected(final int em, final long incarnation) {
         ledger(em).connected(incarnation);
     }
 
-    /** Space was granted. */
+    /** Records a granted reservation. */
     public void reserve(final int em, final long version, final RowKey key, final Amount amount) {
         add(ledger(em).pending(version), key, amount);
         add(pending, key, amount);
     }
 
     /**
-     * Space was given back.
+     * Releases reserved space.
      *
-     * @param amount how much, positive.
-     * @throws IllegalStateException if less was granted.
+     * @param amount the positive amount to release.
+     * @throws IllegalStateException if less was reserved.
      */
     public void free(final int em, final long version, final RowKey key, final Amount amount) {
         final Map<RowKey, Amount> rows = ledger(em).pending(version);
@@ -95,7 +94,7 @@ public final class SpaceModel {
         add(pending, key, Amount.NONE.minus(amount));
     }
 
-    /** A report took effect: chunks of which something may have changed. */
+    /** Applies a space report, and returns the IDs of the chunks whose figures may have changed. */
     public Set<Integer> report(final int em, final long version, final Map<RowKey, Amount> rows) {
         final Ledger ledger = ledger(em);
         final Map<RowKey, Amount> old = new HashMap<>(ledger.reported());
@@ -122,9 +121,9 @@ public final class SpaceModel {
     }
 
     /**
-     * A row of a delta took effect.
+     * Applies one row of a delta.
      *
-     * @throws IllegalStateException if it takes away more than was reported.
+     * @throws IllegalStateException if it subtracts more than was reported.
      */
     public void delta(final int em, final RowKey key, final Amount change) {
         final Map<RowKey, Amount> rows = ledger(em).reported();
@@ -137,7 +136,10 @@ public final class SpaceModel {
         becameLive(key, Math.max(Math.max(0, -change.rxBytes()), change.bytes()));
     }
 
-    /** An extent manager is gone with all that it had: chunks of which something may have changed. */
+    /**
+     * Removes an extent manager with its report and reservations, and returns the IDs of the chunks whose figures may
+     * have changed.
+     */
     public Set<Integer> removeExtentManager(final int em) {
         final Set<Integer> touched = report(em, Long.MAX_VALUE, Map.of());
         ledgers.remove(em);
@@ -145,9 +147,9 @@ public final class SpaceModel {
     }
 
     /**
-     * A chunk is gone.
+     * Removes a chunk.
      *
-     * @throws IllegalStateException if something is still reported or reserved there.
+     * @throws IllegalStateException if space is still reported or reserved on it.
      */
     public void removeChunk(final int chunk) {
         for (final Map<RowKey, Amount> rows : List.of(reported, pending)) {
@@ -162,9 +164,9 @@ public final class SpaceModel {
     }
 
     /**
-     * Computes all sums anew.
+     * Checks the running sums by recomputing them from the rows.
      *
-     * @throws IllegalStateException if one is not what the rows say.
+     * @throws IllegalStateException if they differ.
      */
     public void verify() {
         final Map<RowKey, Amount> reportedAnew = new HashMap<>();
@@ -178,32 +180,32 @@ public final class SpaceModel {
         }
     }
 
-    /** The rows of an extent manager's last report, with the deltas since. */
+    /** Returns the rows of an extent manager's last report, with later deltas applied. */
     public Map<RowKey, Amount> reported(final int em) {
         return Collections.unmodifiableMap(ledger(em).reported());
     }
 
-    /** What an extent manager has reserved and no report covers, by space version. */
+    /** Returns an extent manager's reservations that no report covers yet, by space version. */
     public Map<Long, Map<RowKey, Amount>> pending(final int em) {
         return Collections.unmodifiableMap(ledger(em).pending());
     }
 
-    /** Bytes that the chunk last told, failed ones too. */
+    /** Returns the tier's last reported size in bytes, including failed bytes; 0 if the tier is not offered. */
     public long total(final int chunk, final Tier tier) {
         return offers(chunk, tier) ? measuredTier(chunk, tier).total() : 0;
     }
 
-    /** Valid capacity that the chunk last told, bytes. */
+    /** Returns the tier's last reported size in bytes, minus failed bytes; 0 if the tier is not offered. */
     public long capacity(final int chunk, final Tier tier) {
         return offers(chunk, tier) ? measuredTier(chunk, tier).capacity() : 0;
     }
 
-    /** Whether the chunk's last keepalive named the tier: true if it offers it. */
+    /** Returns whether the chunk's last keepalive listed the tier. */
     public boolean offers(final int chunk, final Tier tier) {
         return offered.getOrDefault(chunk, NO_TIERS).contains(tier);
     }
 
-    /** What a decision knows of a tier of a chunk. */
+    /** Returns the space figures that placement uses for a tier of a chunk. */
     public Space space(final int chunk, final Tier tier) {
         final Terms terms = terms(chunk, tier);
         return new Space(
@@ -215,12 +217,12 @@ public final class SpaceModel {
                 terms.thickRx() + terms.thinRx());
     }
 
-    /** All terms of a chunk and tier. */
+    /** Returns the accounting terms of a chunk and tier, summed over both priorities. */
     public Terms terms(final int chunk, final Tier tier) {
         return terms(chunk, tier, Priority.NORMAL).plus(terms(chunk, tier, Priority.PRIORITIZED));
     }
 
-    /** All terms of a chunk, tier and priority. */
+    /** Returns the accounting terms of a chunk, tier and priority. */
     public Terms terms(final int chunk, final Tier tier, final Priority priority) {
         final RowKey thick = new RowKey(chunk, tier, Provision.THICK, priority);
         final RowKey thin = new RowKey(chunk, tier, Provision.THIN, priority);
@@ -243,8 +245,9 @@ public final class SpaceModel {
     }
 
     /**
-     * What may be live now and was not counted as live before: reservations that the report covers and stock, unless they are in stock now, reposition destinations
-     * that ended, thick segments that are gone and may have become thin, or growth that no reservation explains.
+     * Returns the bytes that may have become live with a report. These are the covered reservations and prefetched
+     * placements that are not in stock now, finished reposition destinations, and thick segments that may have become
+     * thin; or the row's growth, if that is larger.
      */
     private static long liveAfterReport(final Amount old, final Amount dropped, final Amount now, final long madeThin) {
         final long rxEnded = Math.max(0, old.rxBytes() + dropped.rxBytes() - now.rxBytes());

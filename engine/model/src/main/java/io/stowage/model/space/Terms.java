@@ -1,18 +1,18 @@
 package io.stowage.model.space;
 
 /**
- * The terms of one chunk, tier and priority, bytes.
+ * The space accounting terms of one chunk, tier and priority, in bytes.
  *
- * @param thick        thick segments of the last reports.
+ * @param thick thick segments in the last reports.
  * @param thickPending thick reservations not yet covered by a report.
- * @param thickRx      thick reposition destinations.
- * @param thinUsed     measured by the chunk.
+ * @param thickRx thick reposition destinations.
+ * @param thinUsed thin usage as measured by the chunk.
  * @param thinNewFresh thin segments that became live since the last keepalive.
- * @param thinNewAging thin segments that became live before it and are not yet measured.
- * @param thinPending  thin reservations not yet covered by a report.
- * @param thinRx       thin reposition destinations.
- * @param thinNominal  nominal bytes of the live thin segments.
- * @param prefetched   nominal bytes in stock, thick and thin.
+ * @param thinNewAging thin segments that became live before the last keepalive and are not yet measured.
+ * @param thinPending thin reservations not yet covered by a report.
+ * @param thinRx thin reposition destinations.
+ * @param thinNominal the nominal size of the live thin segments.
+ * @param prefetched the nominal size of prefetched placements, thick and thin.
  */
 public record Terms(
         long thick,
@@ -25,31 +25,29 @@ public record Terms(
         long thinRx,
         long thinNominal,
         long prefetched) {
-    /** What counts as taken: bytes; thinNominal is no part of it. */
+    /** Returns the bytes that count as used: all terms except {@code thinNominal}. */
     public long allocated() {
         return thickAllocated() + thinAllocated() + prefetched;
     }
 
-    /** The thick part of what counts as taken, bytes. */
+    /** Returns the allocated bytes of thick segments. */
     public long thickAllocated() {
         return thick + thickPending + thickRx;
     }
 
-    /** The thin part of what counts as taken, bytes. */
+    /** Returns the allocated bytes of thin segments. */
     public long thinAllocated() {
         return thinUsed + thinNewFresh + thinNewAging + thinPending + thinRx;
     }
 
     /**
-     * Nominal bytes promised or live, thick and thin: what over-subscription is about.
-     *
-     * @return bytes.
+     * Returns the nominal bytes of all reserved and live segments, thick and thin. The oversubscription limit applies
+     * to this sum.
      */
     public long nominal() {
         return thickAllocated() + thinNominal + thinPending + thinRx + prefetched;
     }
 
-    /** The sum, term by term. */
     public Terms plus(final Terms other) {
         return new Terms(
                 thick + other.thick,

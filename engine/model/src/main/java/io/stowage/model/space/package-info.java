@@ -1,8 +1,9 @@
 /**
- * The accounting of {@code docs/concepts/space.md} in plain collections, written from the specification and not from the engine. Begin with
- * {@link io.stowage.model.space.SpaceModel} for the terms, and {@link io.stowage.model.space.LimitRules} for what fits.
+ * The reference model of space accounting, written from {@code docs/concepts/space.md} and not from the engine's code.
+ * Start with {@link io.stowage.model.space.SpaceModel} for the accounting terms, and
+ * {@link io.stowage.model.space.LimitRules} for the space limits.
  *
- * <p>The engine's property tests and the simulator hold the engine to it. It uses nothing of the engine, nor the engine of it.
+ * <p>Property tests and the simulator check the engine against this model. Neither depends on the other.
  */
 @NullMarked
 package io.stowage.model.space;

@@ -12,26 +12,26 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A log that is kept whole in memory, as long as it is not too long. Not thread-safe. */
+/** An in-memory log, which keeps all entries until it exceeds a size limit. Not thread-safe. */
 public final class EntryLog {
     private final List<LogEntry> entries = new ArrayList<>();
     private final long maxLength;
     private long position;
 
     /**
-     * An empty log.
+     * Creates an empty log.
      *
-     * @param maxLength position up to which it is kept; beyond, all entries are forgotten. Bytes.
+     * @param maxLength the size in bytes beyond which all entries are discarded.
      */
     public EntryLog(final long maxLength) {
         this.maxLength = maxLength;
     }
 
     /**
-     * Appends an entry; its frame is copied.
+     * Appends an entry, copying its frame.
      *
-     * @param sessionId of the sender; 0: the host.
-     * @param length    of the frame, from offset 0, bytes.
+     * @param sessionId the sender's session; 0 for the host.
+     * @param length the frame's length in bytes, from offset 0.
      */
     public LogEntry append(final long timestampMs, final long sessionId, final DirectBuffer frame, final int length) {
         final byte[] copy = new byte[length];
@@ -46,29 +46,32 @@ public final class EntryLog {
         return entry;
     }
 
-    /** Whether no entry was forgotten: true as long as it is not longer than was allowed. */
+    /** Returns whether the log is within its size limit, and so still has all entries. */
     public boolean isWhole() {
         return position <= maxLength;
     }
 
-    /** Where it ends, bytes. */
+    /** Returns the position after the last entry, in bytes. */
     public long position() {
         return position;
     }
 
-    /** All entries: a view, oldest first; empty for a log that is not whole. */
+    /** Returns a read-only view of the entries, oldest first; empty once the size limit is exceeded. */
     public List<LogEntry> entries() {
         return Collections.unmodifiableList(entries);
     }
 
-    /** An engine with all entries applied, from zero: to be closed. */
+    /** Returns a new engine with all entries applied. The caller must close it. */
     public Engine replay(final Limits limits) {
         final Engine engine = new Engine(limits, RulesLevel.NEWEST);
         entries.forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
         return engine;
     }
 
-    /** An engine that starts from a snapshot taken in the middle, with the entries behind it applied: to be closed. */
+    /**
+     * Returns a new engine that has loaded a snapshot of the first half of the log and replayed the rest. The caller
+     * must close it.
+     */
     public Engine replayFromSnapshot(final Limits limits) {
         final int middle = entries.size() / 2;
         final UnsafeBuffer snapshot = new UnsafeBuffer(snapshotBefore(middle, limits));

@@ -15,8 +15,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Closes the gaps in a log out of which entries were taken. Fences of keepalives follow: a fence means "I had the ack of all up
- * to here", so that it becomes the new position of the last entry left before it.
+ * Closes the gaps in the positions of a log from which entries were removed. A keepalive's fence is a position too, and
+ * becomes the new position of the last remaining entry at or before it.
  */
 public final class Renumbering {
     private static final int FENCE_OFFSET =
@@ -25,9 +25,9 @@ public final class Renumbering {
     private Renumbering() {}
 
     /**
-     * Numbers a log anew.
+     * Returns the entries with contiguous positions and unchanged timestamps.
      *
-     * @param log by growing positions; times stay as they are.
+     * @param log the entries in ascending position.
      */
     public static List<LogEntry> of(final List<LogEntry> log) {
         final NavigableMap<Long, Long> moved = new TreeMap<>();
@@ -43,7 +43,10 @@ public final class Renumbering {
         return numbered;
     }
 
-    /** Fences before the log and beyond its end stay what they are. */
+    /**
+     * Returns the keepalive frame with its fence mapped to the new positions. A fence outside the log so far is left
+     * unchanged.
+     */
     private static DirectBuffer fenced(final DirectBuffer frame, final NavigableMap<Long, Long> moved) {
         final long fence = new KeepAliveDecoder()
                 .wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder())

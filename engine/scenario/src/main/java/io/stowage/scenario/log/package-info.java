@@ -1,7 +1,7 @@
 /**
- * Logs in memory: the entries that an engine took, and engines built anew from them.
+ * In-memory logs of engine entries, and their replay into a new engine.
  *
- * <p>Scenarios and simulations keep one each; the shrinker takes them apart.
+ * <p>Each scenario and simulation keeps one. The shrinker removes entries from a log to minimise a failure.
  */
 @NullMarked
 package io.stowage.scenario.log;

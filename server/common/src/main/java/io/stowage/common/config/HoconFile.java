@@ -19,19 +19,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A configuration file as editors save it, and what it includes. */
+/**
+ * Reads a HOCON configuration file and its includes. It accepts the encodings that editors commonly save, and explains
+ * common syntax errors.
+ */
 final class HoconFile {
     private static final Pattern TYPOGRAPHIC_QUOTES = Pattern.compile("[\\p{Pi}\\p{Pf}\u201E]");
 
     private static final Pattern BLANK = Pattern.compile("\\s*((#|//).*)?");
     private static final Pattern EMPTY_VALUE = Pattern.compile("\\s*[\\w.\"-]+\\s*[=:]" + BLANK);
 
-    /** The start of another setting or section, or the end of this one. */
+    /** Matches the start of another setting or section, or the end of the current section. */
     private static final Pattern NO_VALUE = Pattern.compile("\\s*(}|[\\w.-]+\\s*[=:{])");
 
     private HoconFile() {}
 
-    /** Reads a file; says in one line what is wrong with it. */
+    /**
+     * Reads and resolves a file. Throws {@link ToolException} with a one-line message if it is unreadable or malformed.
+     */
     static Config read(final Path file) {
         final String text = text(file);
         try {
@@ -56,10 +61,10 @@ final class HoconFile {
         }
     }
 
-    /** Parses the last of some files that include each other. */
+    /** Parses the text of the last file in a chain of includes. */
     private static Config parse(final List<Path> files, final String text) {
         final Path file = files.getLast();
-        // The first one is HOCON, whatever its name.
+        // The top-level file is HOCON, regardless of its extension.
         final boolean isProperties = files.size() > 1 && file.toString().endsWith(".properties");
         try {
             return ConfigFactory.parseString(
@@ -74,7 +79,10 @@ final class HoconFile {
         }
     }
 
-    /** HOCON looks for a missing value on the following lines, and then blames one of those. */
+    /**
+     * Throws a clearer error if a setting at or before the reported line has no value. The parser looks for a missing
+     * value on the following lines, and so reports the wrong line.
+     */
     private static void requireValueBefore(final Path file, final String text, final ConfigException malformed) {
         final ConfigOrigin origin = malformed.origin();
         if (origin == null || !origin.description().startsWith(file + ":")) {
@@ -110,7 +118,7 @@ final class HoconFile {
                 : "";
     }
 
-    /** Finds the files that a text includes where the text itself came from. */
+    /** Resolves includes relative to the including file, and detects cycles. */
     private record Neighbours(List<Path> files, @Nullable ConfigIncluder others) implements ConfigIncluder {
         private static final List<String> ENDINGS = List.of("", ".conf", ".json", ".properties");
 

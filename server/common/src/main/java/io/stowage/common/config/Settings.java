@@ -25,8 +25,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of all keys and where each came from. The strongest first: options of the command, {@code -D} on the command line,
- * {@code -Dstowage.} of the virtual machine, environment variables, the file, what a server has left, the defaults. Immutable.
+ * The value and source of every process setting. Immutable.
+ *
+ * <p>In descending precedence, the sources are: command options, {@code -D} on the command line, the settings that a
+ * server recorded in its directory, {@code -Dstowage.} JVM properties, environment variables, the configuration file,
+ * and the defaults.
  */
 public final class Settings {
     /** Name of the configuration file in a data directory. */
@@ -40,11 +43,13 @@ public final class Settings {
     private static final String SYSTEM_PREFIX = "stowage.";
     private static final String VARIABLE_PREFIX = "STOWAGE_";
 
-    /** Variables of the launcher and of the data directory, which are no keys. */
+    /** The {@code STOWAGE_} variables for the launcher and the data directory, which are not settings. */
     private static final List<String> OTHER_VARIABLES =
             List.of(DIRECTORY_VARIABLE, "STOWAGE_OPTS", "STOWAGE_BUILD", "STOWAGE_CACHE");
 
-    /** What Kubernetes tells all containers of a service that is called stowage, or stowage-something. */
+    /**
+     * Matches the variables that Kubernetes injects for a service named stowage or stowage-something. They are ignored.
+     */
     private static final Pattern SERVICE_LINK = Pattern.compile(
             "STOWAGE_(.+_)?(SERVICE_HOST|SERVICE_PORT(_.+)?|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)=.*"
                     + "|STOWAGE_(.+_)?PORT=(tcp|udp|sctp)://.*");
@@ -55,25 +60,26 @@ public final class Settings {
         this.byKey = byKey;
     }
 
-    /** A value as it was written, a text or a list of texts, and its source. */
+    /** An unparsed value (a string or a list of strings) and its source. */
     private record Setting(Object value, String source) {}
 
     /**
-     * Reads all sources.
+     * Loads the settings from a file, the environment, JVM properties and command-line overrides.
      *
-     * @param file to be read; null: none.
-     * @throws ToolException if the file cannot be read, or a key is not known anywhere.
+     * @param file the configuration file, or null for none.
+     * @throws ToolException if the file cannot be read, or any source has an unknown key.
      */
     public static Settings load(final @Nullable Path file, final Map<String, String> overrides) {
         return load(null, file, overrides);
     }
 
     /**
-     * Reads all sources, and a file that counts more than all but the command line.
+     * Loads the settings from all sources, including those that a server recorded, which only the command line
+     * overrides.
      *
-     * @param left by a server in its directory: what it really runs with; null: none.
-     * @param file to be read; null: none.
-     * @throws ToolException if a file cannot be read, or a key is not known anywhere.
+     * @param left the file in which a server recorded its effective settings, or null for none.
+     * @param file the configuration file, or null for none.
+     * @throws ToolException if a file cannot be read, or any source has an unknown key.
      */
     public static Settings load(
             final @Nullable Path left, final @Nullable Path file, final Map<String, String> overrides) {
@@ -111,7 +117,7 @@ public final class Settings {
     }
 
     /**
-     * Reads one file alone, whatever the environment of this process says.
+     * Loads the settings from one file, ignoring the environment and JVM properties.
      *
      * @throws ToolException if the file cannot be read, or has an unknown key.
      */
@@ -119,7 +125,7 @@ public final class Settings {
         return load(null, file, Map.of(), Map.of(), Map.of());
     }
 
-    /** Every value that is not a default, as it is written in a file; a new map that the caller may change. */
+    /** Returns a new, mutable map of the explicitly set values, in configuration file syntax. */
     public Map<Key, String> told() {
         final Map<Key, String> told = new EnumMap<>(Key.class);
         for (final Key key : Key.values()) {
@@ -136,7 +142,10 @@ public final class Settings {
         return told;
     }
 
-    /** The same without the listeners that the configuration enables, for a host that runs inside a command and serves nobody else. */
+    /**
+     * Returns a copy with all network listeners disabled and a private media driver, for a server that is embedded in a
+     * command and has no other clients.
+     */
     public Settings withoutListeners() {
         final Map<Key, @Nullable String> closed = new EnumMap<>(Key.class);
         closed.put(Key.SERVER_ENDPOINT, "");
@@ -149,9 +158,9 @@ public final class Settings {
     }
 
     /**
-     * The same with values that options of a command told.
+     * Returns a copy with values from command options applied.
      *
-     * @param told value or null for each key; null leaves it as it is.
+     * @param told the new values; a null value leaves its key unchanged.
      */
     public Settings with(final Map<Key, @Nullable String> told) {
         final Map<Key, Setting> all = new EnumMap<>(byKey);
@@ -163,7 +172,7 @@ public final class Settings {
         return new Settings(all);
     }
 
-    /** A text. */
+    /** Returns a setting as a string. Throws {@link ToolException} if it is a list. */
     public String string(final Key key) {
         if (setting(key).value instanceof String text) {
             return text;
@@ -171,7 +180,7 @@ public final class Settings {
         throw bad(key, "it is a list");
     }
 
-    /** A whole number. */
+    /** Parses a setting as a whole number. */
     public int count(final Key key) {
         final long count = read(key, Quantity.COUNT::read);
         if (count > Integer.MAX_VALUE) {
@@ -180,12 +189,12 @@ public final class Settings {
         return (int) count;
     }
 
-    /** A size, bytes. */
+    /** Parses a setting as a size, in bytes. */
     public long bytes(final Key key) {
         return read(key, Quantity.SIZE::read);
     }
 
-    /** A size that fits a number of 32 bits, bytes. */
+    /** Parses a setting as a size in bytes, which must fit an {@code int}. */
     public int smallBytes(final Key key) {
         final long bytes = bytes(key);
         if (bytes > Integer.MAX_VALUE) {
@@ -194,12 +203,12 @@ public final class Settings {
         return (int) bytes;
     }
 
-    /** A time, nanoseconds. */
+    /** Parses a setting as a duration, in nanoseconds. */
     public long nanos(final Key key) {
         return read(key, Quantity.TIME::read);
     }
 
-    /** Whether something is so. */
+    /** Parses a setting as a boolean: true, yes or on; false, no or off. */
     public boolean isTrue(final Key key) {
         return switch (string(key).toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> true;
@@ -208,7 +217,7 @@ public final class Settings {
         };
     }
 
-    /** Texts. */
+    /** Parses a setting as a list of strings. */
     public List<String> list(final Key key) {
         if (setting(key).value instanceof List<?> list) {
             return list.stream().map(String::valueOf).toList();
@@ -216,7 +225,7 @@ public final class Settings {
         return read(key, Typed::list);
     }
 
-    /** One of the constants of an enum, whatever its case. */
+    /** Parses a setting as one of the given enum constants, ignoring case. */
     public <E extends Enum<?>> E constant(final Key key, final E[] values) {
         final String text = string(key).toUpperCase(Locale.ROOT).replace('-', '_');
         return Stream.of(values)
@@ -233,9 +242,10 @@ public final class Settings {
     }
 
     /**
-     * The values of some keys, for a host; all others keep their defaults, so that what it does not use cannot keep it from starting.
+     * Builds a server configuration from the given keys. All others keep their defaults, so that an invalid but unused
+     * setting cannot prevent startup.
      *
-     * @throws ToolException if one of them is not of its kind.
+     * @throws ToolException if one of the values is invalid.
      */
     public HostConfig config(final List<Key> keys) {
         final HostConfig config = new HostConfig();
@@ -260,22 +270,25 @@ public final class Settings {
         }
     }
 
-    /** Whether anybody has told a value: false where it is the default. */
+    /** Returns whether any source sets the key explicitly. */
     public boolean isTold(final Key key) {
         return !setting(key).source.equals(DEFAULT);
     }
 
-    /** Where a value came from: as in {@code default} or {@code environment STOWAGE_SERVER_ENDPOINT}. */
+    /** Returns the source of a value, such as {@code default} or {@code environment STOWAGE_SERVER_ENDPOINT}. */
     public String source(final Key key) {
         return setting(key).source;
     }
 
-    /** A value for people: as it would stand in the file. */
+    /** Returns a setting's unparsed value, for display. */
     public String text(final Key key) {
         return setting(key).value.toString();
     }
 
-    /** As {@link #text}, but an election time that is not set has the value that a member derives from the others. */
+    /**
+     * Like {@link #text}, but for an unset election timing, returns the value that a member derives from the other
+     * timings.
+     */
     public String effectiveText(final Key key) {
         final List<Key> times =
                 List.of(Key.CLUSTER_ELECTION_TIMEOUT, Key.CLUSTER_HEARTBEAT_INTERVAL, Key.CLUSTER_CANDIDATE_TIMEOUT);
@@ -296,7 +309,10 @@ public final class Settings {
         }
     }
 
-    /** Sizes and times that were told without a unit, and can hardly be meant so. */
+    /**
+     * Returns warnings about sizes and durations that were given without a unit and are implausible as bytes or
+     * milliseconds.
+     */
     public List<String> doubts() {
         return Stream.of(Key.values())
                 .filter(key -> !likelier(key).isEmpty())
@@ -314,7 +330,7 @@ public final class Settings {
         };
     }
 
-    /** Complains about a value. */
+    /** Returns an exception that reports an invalid value, with its key and source. */
     public ToolException bad(final Key key, final String why) {
         return new ToolException(
                 "the value '" + text(key) + "' of " + key.path() + " (" + source(key) + ") cannot be used: " + why);
@@ -382,7 +398,10 @@ public final class Settings {
                 + NearestName.of(variable, known));
     }
 
-    /** What cannot be split stays as it is, for whoever asks for the list to complain. */
+    /**
+     * Normalises a raw value, splitting it if the key is a list. A malformed list is kept as text, so that the error is
+     * reported only when the setting is used.
+     */
     private static Object written(final Key key, final String text) {
         try {
             return key.kind() == Key.Kind.LIST ? Typed.list(text) : Typed.value(text);
@@ -392,7 +411,7 @@ public final class Settings {
     }
 
     private static Object written(final Key key, final ConfigValue value) {
-        // As it stands in the file: a rack may be called 007.
+        // Keep the literal text and do not parse numbers: a rack may be called 007.
         return value.unwrapped() instanceof List<?> list
                 ? list.stream().map(String::valueOf).map(Typed::value).toList()
                 : written(key, value.atKey(VALUE).getString(VALUE));

@@ -1,4 +1,4 @@
-/** Loads settings: the configuration file, with the environment and the command line above it. */
+/** Loads settings from the configuration file, with overrides from the environment and the command line. */
 @NullMarked
 package io.stowage.common.config;
 

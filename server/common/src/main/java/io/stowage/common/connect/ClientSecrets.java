@@ -9,7 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The secrets of who connects, read again for each session: an agent runs for years, and secrets change. */
+/**
+ * A client's role secrets. The file is reread for each session, because an agent runs for years and secrets are
+ * rotated.
+ */
 public final class ClientSecrets {
     private final @Nullable Path file;
     private volatile Secrets last;
@@ -19,28 +22,31 @@ public final class ClientSecrets {
         this.last = last;
     }
 
-    /** Those of a server of this process, which may get others while it runs. */
+    /** Uses the secrets of a server in this process, following changes to its secrets file. */
     static ClientSecrets of(final SessionContext server) {
         return new ClientSecrets(server.secretsFile(), server.secrets());
     }
 
-    /** Those of a command that soon ends. */
+    /** Uses fixed secrets, for a short-lived command. */
     public static ClientSecrets of(final Secrets secrets) {
         return new ClientSecrets(null, secrets);
     }
 
-    /** Those of a file, which may come later unless it was asked for. */
+    /** Uses the secrets in a file. Unless {@code isAskedFor} is true, the file need not exist yet. */
     public static ClientSecrets in(final Path file, final boolean isAskedFor) {
         return new ClientSecrets(file, isAskedFor || Files.exists(file) ? SecretsFile.read(file) : Secrets.NONE);
     }
 
-    /** The secret of a role as it is now; empty: none. What cannot be read now was readable before. */
+    /**
+     * Returns a role's current secret, or an empty array if it has none. If the file is unreadable, uses its last
+     * readable contents.
+     */
     byte[] of(final Role role) {
         if (file != null && Files.exists(file)) {
             try {
                 last = SecretsFile.read(file);
             } catch (final ServerException halfWritten) {
-                // The server refuses the former secret, if it is no longer good, and the client asks again.
+                // If the previous secret is no longer valid, the server refuses it and the client retries.
                 return secretOf(role);
             }
         }

@@ -28,14 +28,17 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The client of the HTTPS routes below {@code /v1/cluster/}, by which a server does for a TLS client what would need Aeron or its files. */
+/**
+ * The client for the HTTPS routes below {@code /v1/cluster/}. They give a TLS client the operations that otherwise need
+ * Aeron or the server's files.
+ */
 public final class ClusterApi {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String CLUSTER = "cluster/";
     private static final int MAX_RESPONSE_BYTES = 4 << 20;
     private static final int TEMPORARY_REDIRECT = 307;
 
-    /** For the leader to replay its journal, or to finish a snapshot. */
+    /** The time allowed for the leader to replay its journal or finish a snapshot. */
     private static final Duration WORK_TIMEOUT = Duration.ofMinutes(10);
 
     private final List<TlsEndpoint> endpoints;
@@ -75,9 +78,10 @@ public final class ClusterApi {
     }
 
     /**
-     * Asks every listed server which members it reaches. The first answer that includes a leader counts, else the one with the most running members.
+     * Queries all listed servers for the members that they can reach. Returns the first result that has a leader, or
+     * else the one with the most running members.
      *
-     * @throws NoAnswerException if none tells.
+     * @throws NoAnswerException if no server responds.
      */
     MemberCensus census() {
         final List<CompletableFuture<MemberCensus>> asked = endpoints.stream()
@@ -106,7 +110,7 @@ public final class ClusterApi {
         atLeader("POST", "snapshot", null);
     }
 
-    /** Has the leader write a backup, and returns its description. */
+    /** Makes the leader write a backup, and returns its description. */
     public JsonNode makeBackup() {
         return atLeader("POST", "backup", null).json();
     }
@@ -117,7 +121,10 @@ public final class ClusterApi {
                 .body();
     }
 
-    /** The listed host of each member that answers, by member. It may be on another network than the member's address in the cluster. */
+    /**
+     * Returns the configured host of each member that responds, by member ID. It may be on a different network from the
+     * member's cluster address.
+     */
     public Map<Integer, String> hosts() {
         final Map<Integer, String> hosts = new ConcurrentHashMap<>();
         endpoints.stream()
@@ -160,13 +167,17 @@ public final class ClusterApi {
                         .collect(Collectors.toSet()));
     }
 
-    /** Tries the listed servers in turn, and follows no redirect: credentials go only where the caller said. */
+    /**
+     * Sends a request to the leader, trying the listed servers in turn. Redirects are not followed, so credentials go
+     * only to configured endpoints.
+     */
     private Response atLeader(final String method, final String route, final @Nullable String query) {
         final List<String> failures = new ArrayList<>();
         for (final TlsEndpoint endpoint :
                 Optional.ofNullable(leader).map(List::of).orElse(endpoints)) {
             try {
-                // A stalled member accepts connections. A short query finds that out before the long wait begins.
+                // A stalled member still accepts connections. Detect that with a short query before starting the long
+                // wait.
                 final Response probe = leader == null ? send(endpoint, "GET", "status", null, timeout) : null;
                 final Response response = probe == null || probe.status() == HttpURLConnection.HTTP_OK
                         ? send(endpoint, method, CLUSTER + route, query, WORK_TIMEOUT)

@@ -4,7 +4,7 @@ import io.stowage.common.text.ToolException;
 import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
-/** The server does not run, or does not answer; nothing is known to be wrong with the command. */
+/** Thrown when the server is not running or does not respond. The command itself may be valid. */
 public final class NoAnswerException extends ToolException {
     @Serial
     private static final long serialVersionUID = 1L;

@@ -4,7 +4,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
 
-/** How the threads of a connection rest: for a fixed time while somebody may wait, and twice as long after each turn without work once nobody does. */
+/**
+ * Provides the idle strategies for a connection's threads. They sleep for a short fixed time while a user may be
+ * waiting, and back off exponentially after {@link #slowDown}.
+ */
 final class Pace {
     private static final long LONGEST_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -14,12 +17,15 @@ final class Pace {
         isLeisurely = true;
     }
 
-    /** For a thread of the media driver. */
+    /** Returns an idle strategy for a media driver thread. */
     IdleStrategy ofDriver() {
         return strategy(1, 1);
     }
 
-    /** For Aeron's client, which takes each look at its time-outs for work: short pauses would never grow. */
+    /**
+     * Returns an idle strategy for the Aeron client. It needs longer sleeps, because the client counts each timeout
+     * check as work, which would keep resetting a short backoff.
+     */
     IdleStrategy ofClient() {
         return strategy(16, 64);
     }

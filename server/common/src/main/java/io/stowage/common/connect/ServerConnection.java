@@ -30,7 +30,10 @@ import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
-/** The way to a server: its media driver over IPC, a small one of our own over UDP, or TLS. Shared by all sessions of a process. */
+/**
+ * The transport to a server, shared by all sessions of a process: IPC through the server's media driver, UDP through a
+ * small embedded driver, or TLS.
+ */
 public final class ServerConnection implements AutoCloseable {
     private static final int TERM_LENGTH = 1 << 20;
     private static final ErrorHandler SILENT = error -> {};
@@ -88,7 +91,7 @@ public final class ServerConnection implements AutoCloseable {
         }
     }
 
-    /** Needs no media driver. All chunks of an agent share one connection. */
+    /** Creates a TLS connection, which needs no media driver. All chunks of an agent share it. */
     public static ServerConnection overTls(
             final Target target,
             final TlsFiles files,
@@ -98,7 +101,7 @@ public final class ServerConnection implements AutoCloseable {
         return new ServerConnection(target, timeoutNs, secrets, clusterId, null, null, files, new Pace());
     }
 
-    /** Reaches a server of this process: its media driver and channel; to be closed before the server. */
+    /** Connects over IPC to a server in this process. Close the connection before the server. */
     public static ServerConnection of(final StandaloneServer server, final long timeoutNs) {
         final Path directory = server.context().directory();
         final Target target =
@@ -106,7 +109,7 @@ public final class ServerConnection implements AutoCloseable {
         return open(target, timeoutNs, ClientSecrets.of(server.context().sessions()), server.clusterId());
     }
 
-    /** Reaches a cluster by its members: a media driver of its own; to be closed. */
+    /** Creates a connection to a cluster's members, with an embedded media driver. The caller must close it. */
     public static ServerConnection toMembers(
             final MemberEndpoints members, final long timeoutNs, final Secrets secrets) {
         final String channel = "cluster:" + members.ingressEndpoints();
@@ -114,10 +117,11 @@ public final class ServerConnection implements AutoCloseable {
     }
 
     /**
-     * Finds out which members are up, which takes seconds if one is not. Over TLS a member does that for this client.
+     * Determines which members are running, which takes seconds if one is not. Over TLS, a member does this for the
+     * client.
      *
-     * @param hosts by member, where the member list has moved it; used over Aeron only.
-     * @throws NoAnswerException over TLS, if no member tells.
+     * @param hosts the current hosts of members that have moved, by member ID; used only over Aeron.
+     * @throws NoAnswerException over TLS, if no member responds.
      */
     public MemberCensus census(final Map<Integer, String> hosts) {
         if (isTls()) {
@@ -132,7 +136,7 @@ public final class ServerConnection implements AutoCloseable {
                 : MemberCensus.NONE;
     }
 
-    /** As {@link #census}, but without members if none tells: servers before version 0.4 do not over TLS. */
+    /** Like {@link #census}, but returns an empty census if no member provides one, as over TLS before version 0.4. */
     public MemberCensus censusIfKnown(final Map<Integer, String> hosts) {
         try {
             return census(hosts);
@@ -141,22 +145,21 @@ public final class ServerConnection implements AutoCloseable {
         }
     }
 
-    /** Whether a secret for the role is at hand. */
+    /** Returns whether a secret for the role is available. */
     public boolean hasSecret(final Role role) {
         return secrets.of(role).length > 0;
     }
 
-    /** Whether the connection uses TLS. */
     public boolean isTls() {
         return tlsFiles != null;
     }
 
-    /** The files that it uses for TLS; null without TLS. */
+    /** Returns the TLS certificate and key files, or null without TLS. */
     public @Nullable TlsFiles tlsFiles() {
         return tlsFiles;
     }
 
-    /** The HTTPS routes of the same servers; only if {@link #isTls}. */
+    /** Returns a client for the HTTPS routes of the same servers. Requires {@link #isTls}. */
     public ClusterApi api() {
         return new ClusterApi(
                 Stream.of(target.name().split(",")).map(TlsEndpoint::parse).toList(),
@@ -165,12 +168,15 @@ public final class ServerConnection implements AutoCloseable {
                 timeoutNs);
     }
 
-    /** Nobody waits for its answers from now on, as for those to an agent: its threads rest for long while nothing comes. */
+    /**
+     * Lets the connection's threads sleep longer while idle, for a background client such as the agent, where latency
+     * does not matter.
+     */
     public void atLeisure() {
         pace.slowDown();
     }
 
-    /** Settings of a new session. */
+    /** Returns the settings for a new session with the given role. */
     public SessionContext newSession(final Role role) {
         final SessionContext session = new SessionContext()
                 .channel(target.channel())
@@ -190,29 +196,29 @@ public final class ServerConnection implements AutoCloseable {
     }
 
     /**
-     * Ways on which a chunk reaches the server, the best first: in datagrams, which cost it next to nothing, and by a stream of its own, which servers
-     * of version 0.1 need.
+     * Returns the channels on which a chunk can reach the server, best first: datagrams, which are very cheap, then a
+     * dedicated stream, which servers of version 0.1 require.
      */
     public List<String> chunkChannels() {
         final String datagrams = target.datagramChannel();
         return datagrams == null ? List.of(target.channel()) : List.of(datagrams, target.channel());
     }
 
-    /** The server's name for people: as in {@code localhost:5707}. */
+    /** Returns the server's display name, such as {@code localhost:5707}. */
     public String serverName() {
         return target.name();
     }
 
-    /** Whether the server runs on this machine: true over shared memory or loopback. */
+    /** Returns whether the server is reached through shared memory or loopback. */
     public boolean isToThisMachine() {
         return target.aeronDirectory() != null || target.isLoopback();
     }
 
-    /** Says which server did not answer, or refused. */
+    /** Converts a client failure to a user-facing exception that names the server which refused or did not respond. */
     public ToolException explain(final StowageException failure) {
         final String said = String.valueOf(failure.getMessage());
         if (said.startsWith("no session over TLS")) {
-            // It names each door, and what happened there.
+            // This message already lists each endpoint and its error.
             return failure.result() == ResultCode.NULL_VAL
                     ? new NoAnswerException(said, failure)
                     : new ToolException(said.replace("CA's certificate", "CA's certificate with --tls-ca"), failure);
@@ -235,7 +241,7 @@ public final class ServerConnection implements AutoCloseable {
 
     private static OwnDriver launchDriver(final Pace pace) {
         return OwnDriver.launch(context -> context.cachedEpochClock(new DriverClock(context.aeronDirectoryName()))
-                // For a person a millisecond is nothing; a processor is not.
+                // Trade a millisecond of latency, which a user does not notice, for an idle CPU.
                 .sharedIdleStrategy(pace.ofDriver())
                 .asyncExecutorIdleStrategy(pace.ofDriver())
                 .publicationTermBufferLength(TERM_LENGTH)

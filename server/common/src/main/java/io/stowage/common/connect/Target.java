@@ -20,16 +20,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a server is.
+ * The address of a server or cluster, and how to reach it.
  *
- * @param channel        Aeron channel on which it listens, or the members of a cluster.
- * @param aeronDirectory of the media driver to use; null: one of our own is needed.
- * @param directory      data directory of the server, where it is on this machine.
+ * @param channel the server's Aeron channel, a {@code cluster:} member list, or a {@code tls:} endpoint list.
+ * @param aeronDirectory the directory of the media driver to use; null if there is none to share.
+ * @param directory the server's data directory, if it is on this machine.
  */
 public record Target(String channel, @Nullable String aeronDirectory, String name, Path directory) {
     private static final String IPC = "ipc";
 
-    /** Where the server takes datagrams of chunks; null for shared memory, and where the members of a cluster have no ports for them. */
+    /**
+     * Returns the channel on which the server accepts datagrams from chunks; null if there is none, as for IPC, TLS, or
+     * members without datagram ports.
+     */
     @Nullable
     String datagramChannel() {
         if (ServerChannel.isCluster(channel)) {
@@ -50,13 +53,13 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
         }
     }
 
-    /** Whether a server is written as one that is reached over TLS. */
+    /** Returns whether a server address has the prefix {@code https://} or {@code tls:}. */
     public static boolean isTls(final String told) {
-        // A host that is called tls has only its port behind it.
+        // "tls:PORT" is a host named tls, not the prefix.
         return told.strip().matches("(?is)https://.*|tls:(?!\\d+$).*");
     }
 
-    /** The doors for TLS of a server or of all members. */
+    /** Parses the TLS endpoint of a server, or the list of those of a cluster's members. */
     public static Target tls(final String told, final Path directory) {
         if (ServerChannel.isCluster(told) || told.equals(IPC) || told.startsWith("aeron:")) {
             throw new ToolException(
@@ -70,7 +73,7 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
         return new Target("tls:" + doors, null, doors, directory);
     }
 
-    /** Whether all that it names is this machine itself. */
+    /** Returns whether all of the target's hosts are loopback addresses. */
     boolean isLoopback() {
         if (ServerChannel.isTls(channel)) {
             return Arrays.stream(name.split(","))
@@ -95,7 +98,10 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
         }
     }
 
-    /** Chooses by what was told, or by what runs on this machine. */
+    /**
+     * Resolves a user-supplied server address. If it is empty, uses the data directory's running server, or else
+     * localhost on the default port.
+     */
     public static Target choose(final String told, final Path directory, final String aeronDirectory) {
         final boolean isLocal = told.equals(IPC) || told.equals(Protocol.IPC_CHANNEL);
         if (isLocal || told.isEmpty()) {
@@ -148,7 +154,7 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
                 + ", or the members of a cluster as in cluster:0=host0:5710,1=host1:5710,2=host2:5710");
     }
 
-    /** The UDP endpoints that it names as HOST:PORT or as members. */
+    /** Returns the UDP endpoints of a target given as HOST:PORT or as a member list; otherwise an empty list. */
     List<HostPort> udpEndpoints() {
         if (ServerChannel.isCluster(channel)) {
             return MemberEndpoints.parse(channel.substring(channel.indexOf(':') + 1)).members().stream()
@@ -158,7 +164,10 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
         return channel.equals("aeron:udp?endpoint=" + name) ? List.of(HostPort.parse(name)) : List.of();
     }
 
-    /** A port of this machine that can be bound has no listener; of other machines nothing is known until they answer. */
+    /**
+     * Returns true if the address is local and its UDP port can be bound, which proves that no server listens there.
+     * Returns false for remote hosts.
+     */
     private static boolean nobodyListens(final String host, final int port) {
         final InetSocketAddress address = new InetSocketAddress(host, port);
         if (address.isUnresolved()) {

@@ -14,9 +14,12 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** After Aeron got no answer: finds out whether the port is a TLS listener. It ends the handshake at the server's certificate, and trusts none. */
+/**
+ * Detects whether a port that did not respond to Aeron is a TLS listener, for a better error message. It aborts the
+ * handshake at the server's certificate, and trusts none.
+ */
 final class TlsProbe implements X509TrustManager {
-    /** A firewall drops the attempt, and the user waits for the error message meanwhile. */
+    /** Short, because a firewall may drop the connection attempt while the user waits for the error message. */
     private static final int CONNECT_TIMEOUT_MS = 500;
 
     private static final int HANDSHAKE_TIMEOUT_MS = 5_000;
@@ -25,7 +28,7 @@ final class TlsProbe implements X509TrustManager {
 
     private TlsProbe() {}
 
-    /** The error message for the first of these that is a TLS listener. */
+    /** Returns a "needs --tls" error message for the first of the servers that is a TLS listener, if any. */
     static Optional<String> complaint(final List<HostPort> servers) {
         return servers.stream()
                 .filter(TlsProbe::isTls)

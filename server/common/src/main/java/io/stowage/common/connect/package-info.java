@@ -1,4 +1,4 @@
-/** A connection to a server or a cluster: media driver, secret and session. */
+/** Connects the tools to a server or cluster: address parsing, media driver, secrets and sessions. */
 @NullMarked
 package io.stowage.common.connect;
 

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An explanation for programs: all that was written down, of every item, with the sentences that people get. */
+/**
+ * Renders a placement explanation as JSON: the full trace of every item, together with the human-readable sentences.
+ */
 public final class ExplanationJson {
     private final Explanation explanation;
     private final int number;
@@ -43,7 +45,7 @@ public final class ExplanationJson {
         return page(items);
     }
 
-    /** Of the one item that has ways out, and without its extents: those may take megabytes. */
+    /** Returns only the selected item, with its remedies but without its extents, which can take megabytes. */
     Map<String, @Nullable Object> brief() {
         return page(
                 explanation.items().isEmpty()

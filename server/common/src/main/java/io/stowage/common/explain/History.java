@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The reservations of a journal: found by what they are called, or by where they stand. Only reads. */
+/** Finds reservation requests in a journal, by extent manager and space version or by log position. Read-only. */
 public final class History {
     private final Path directory;
     private final Limits limits;
@@ -36,9 +36,9 @@ public final class History {
     }
 
     /**
-     * A reservation, and the state right before it.
+     * A reservation's journal entry, and the state just before it. Must be closed.
      *
-     * @param engine with everything before the entry applied; to be closed.
+     * @param engine an engine with all earlier entries applied.
      */
     public record Moment(Engine engine, JournalEntry entry) implements AutoCloseable {
         @Override
@@ -47,7 +47,7 @@ public final class History {
         }
     }
 
-    /** The reservation at a position, and the state right before it. */
+    /** Replays the journal up to the reservation at a position. Throws {@link ToolException} if there is none there. */
     public Moment at(final long position) {
         final long oldest = JournalDirectory.oldestState(directory);
         if (position <= oldest) {
@@ -60,7 +60,7 @@ public final class History {
         try (JournalReader reader = JournalReader.open(directory, engine.position())) {
             final Seeker seeker = new Seeker(engine, position);
             while (seeker.behind == null && reader.poll(seeker::onEntry) > 0) {
-                // The seeker does the work.
+                // Seeker.onEntry processes each entry.
             }
             final JournalEntry entry = seeker.found(directory);
             isFound = true;
@@ -72,14 +72,17 @@ public final class History {
         }
     }
 
-    /** The newest state that was saved before a position, or none. */
+    /**
+     * Returns an engine loaded from the latest snapshot before a position, or an empty one if there is no such
+     * snapshot.
+     */
     private Engine before(final long position) {
         return new SnapshotStore(directory)
                 .restore(limits, position - 1, Long.MAX_VALUE)
                 .engine();
     }
 
-    /** Applies entries up to a position, and remembers what stands around it. */
+    /** Replays the entries before a position, and records the entry at it and, for error messages, its neighbours. */
     private static final class Seeker {
         private final CommandSchema schema = new CommandSchema();
         private final Engine engine;
@@ -103,7 +106,7 @@ public final class History {
                 final int offset,
                 final int length) {
             if (position > wanted) {
-                // Something must stand behind it only where it was not found itself.
+                // The following entry is needed only if there is none at the wanted position.
                 behind = behind == null
                         ? JournalEntry.copy(position, timestampMs, sessionId, flags, buffer, offset, length)
                         : behind;
@@ -155,7 +158,10 @@ public final class History {
         }
     }
 
-    /** All reservations of an extent manager under a version, in order; at least one. */
+    /**
+     * Returns an extent manager's reservations under a space version, in log order. Throws {@link ToolException} if
+     * there are none.
+     */
     public List<Reservation> find(final int em, final long version) {
         final List<Reservation> found = new ArrayList<>();
         final Map<Integer, NavigableSet<Long>> versions = new TreeMap<>();
@@ -217,7 +223,7 @@ public final class History {
                 + (names.size() > shown ? " and " + (names.size() - shown) + " more" : "");
     }
 
-    /** How each of some reservations ended, in their order. */
+    /** Replays the journal to obtain the result of each reservation. The list must be in log order. */
     public List<ResultCode> results(final List<Reservation> reservations) {
         final Map<Long, ResultCode> results = new TreeMap<>();
         final long last = reservations.getLast().position();
@@ -254,7 +260,7 @@ public final class History {
         @Override
         public void onEvent(
                 final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
-            // Nobody has subscribed to a replay.
+            // A replay has no event subscribers.
         }
     }
 }

@@ -25,11 +25,15 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reservations that were refused last. No reply is kept anywhere, so the journal is applied again from its newest snapshot, and from the
- * one before if that finds none. A copy that waits for a slot is no refusal: every rebuild has thousands.
+ * Finds the most recently refused reservations. Replies are not stored, so it replays the journal from the latest
+ * snapshot, and from the previous one if that finds none. NO_SLOT does not count as a refusal, because every rebuild
+ * causes thousands.
  */
 public final class LastRefusals {
-    /** Kinds of refusals that are kept: one for each extent manager, purpose and result. */
+    /**
+     * The maximum number of refusals kept. Only the latest is kept for each combination of extent manager, request type
+     * and result.
+     */
     private static final int MAX_KEPT = 20;
 
     private static final long LIMIT_SECONDS = 45;
@@ -40,7 +44,7 @@ public final class LastRefusals {
     private final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
     private long sinceMs = Long.MAX_VALUE;
 
-    /** The newest of its kind, the first item of it that was refused, and how many there were. */
+    /** The latest refusal of one kind, with the index of its first refused item and the number of such refusals. */
     private record Refusal(Reservation request, int item, ResultCode result, long count) {}
 
     private LastRefusals(final Path directory, final Limits limits) {
@@ -49,9 +53,9 @@ public final class LastRefusals {
     }
 
     /**
-     * Only reads; the directory's server may run.
+     * Searches a data directory's journal. It only reads, so the server may be running.
      *
-     * @throws ToolException where there is no journal, or it takes too long.
+     * @throws ToolException if there is no journal, or the replay takes too long.
      */
     public static LastRefusals of(final Path directory, final Limits limits) {
         final LastRefusals refusals = new LastRefusals(directory, limits);
@@ -62,7 +66,10 @@ public final class LastRefusals {
         return refusals;
     }
 
-    /** From the last snapshot before a position up to that; tells where it began. */
+    /**
+     * Collects the refusals between the last snapshot before {@code end} and {@code end}. Returns the position at which
+     * the replay started.
+     */
     private long search(final long end) {
         try (Engine engine = new SnapshotStore(directory)
                         .restore(limits, end - 1, Long.MAX_VALUE)
@@ -108,7 +115,7 @@ public final class LastRefusals {
         }
     }
 
-    /** The newest first, and the time from which the journal was looked at. */
+    /** Returns the refusals as JSON, newest first, with the start time of the searched period. */
     public Map<String, @Nullable Object> json() {
         return Json.object(
                 "since",
@@ -125,7 +132,10 @@ public final class LastRefusals {
                         .toList());
     }
 
-    /** What {@code explain --json} prints of the refused item, without its extents; null where none of these stands at that position. */
+    /**
+     * Returns the refused item as {@code explain --json} prints it, without its extents; null if no collected refusal
+     * has this position.
+     */
     public @Nullable Object explain(final long position) {
         final Refusal refusal = byKind.values().stream()
                 .filter(each -> each.request().position() == position)
@@ -187,7 +197,7 @@ public final class LastRefusals {
         @Override
         public void onEvent(
                 final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {
-            // Nobody has subscribed to a replay.
+            // A replay has no event subscribers.
         }
     }
 }

@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Why a segment stands where it stands, in the order in which the preferences decide. */
+/** Explains in words why a chunk was chosen for a segment, in the order in which the placement preferences apply. */
 public final class PickWords {
     private PickWords() {}
 
@@ -58,7 +58,10 @@ public final class PickWords {
         return String.join("; ", parts);
     }
 
-    /** Why a load is higher than the fill, and why a chunk is seldom drawn. */
+    /**
+     * Returns a note for each degraded candidate, which explains why its load exceeds its fill and why it is sampled
+     * less often.
+     */
     private static List<String> ailing(final Segment segment) {
         return Stream.of(Stream.ofNullable(segment.chosen()), segment.drawn().stream(), segment.others().stream())
                 .flatMap(candidates -> candidates)
@@ -88,7 +91,10 @@ public final class PickWords {
         return where + given(segment, step);
     }
 
-    /** Which larger domain was looked for before and was not to be had. */
+    /**
+     * Returns a note that no unused domain of the next larger level had a candidate, or an empty string if that does
+     * not apply.
+     */
     private static String given(final Segment segment, final Step step) {
         int given = -1;
         for (final Step tried : segment.steps()) {
@@ -143,7 +149,10 @@ public final class PickWords {
         return drawn(protects, segment, chosen, among) + undrawn(protects, segment, chosen);
     }
 
-    /** What decides between candidates: running commands where data is protected, then what they hold of prioritized data, then the load. */
+    /**
+     * Orders candidates as the engine does: by running commands (only for rebuilds and temporary replicas), then share
+     * of prioritized data, then load.
+     */
     private static Comparator<Candidate> order(final boolean protects) {
         return Comparator.<Candidate>comparingInt(each -> protects ? each.running() : 0)
                 .thenComparingDouble(Candidate::prioritizedShare)
@@ -185,7 +194,10 @@ public final class PickWords {
         return Words.load(chosen, decimals) + " against " + Words.load(second, decimals);
     }
 
-    /** Why a chunk that nobody drew did not win, though it is the less loaded: only where those that were not drawn are known. */
+    /**
+     * Returns a note if a better, less loaded chunk lost because it was not sampled. Empty otherwise, and if the trace
+     * lacks the unsampled chunks.
+     */
     private static String undrawn(final boolean protects, final Segment segment, final Candidate chosen) {
         final List<Candidate> others = segment.others();
         final boolean isBetter = !others.isEmpty()
@@ -197,7 +209,7 @@ public final class PickWords {
                 : "";
     }
 
-    /** Those that were drawn and lost, each once, least loaded first. */
+    /** Returns the distinct candidates that were sampled but not chosen, least loaded first. */
     public static List<Candidate> losers(final Segment segment) {
         final Candidate chosen = segment.chosen();
         final List<Candidate> losers = new ArrayList<>();

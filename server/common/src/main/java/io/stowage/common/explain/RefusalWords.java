@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** What was missing, in numbers: for an item that was refused, or granted in part. */
+/** Explains in words and numbers why an item of a reservation was refused or only partly granted. */
 public final class RefusalWords {
     private RefusalWords() {}
 
-    /** One sentence after another, none with a full stop. */
+    /** Returns the sentences that explain an item's refusal, without full stops. */
     public static List<String> of(final Explanation explanation, final Item item) {
         final Asked asked = item.asked();
         final String ofReclassifying = asked.purpose() == Purpose.RECLASSIFY ? reclassifying(item) : "";
@@ -83,7 +83,7 @@ public final class RefusalWords {
         };
     }
 
-    /** Empty where the usual words apply. */
+    /** Returns the explanation specific to a reclassification, or an empty string if the general one applies. */
     private static String reclassifying(final Item item) {
         final Asked asked = item.asked();
         return switch (item.reason()) {
@@ -98,7 +98,7 @@ public final class RefusalWords {
         };
     }
 
-    /** Only the rebuild headroom has figures. */
+    /** Explains a transient refusal. A nonzero {@code found} value means that the rebuild headroom caused it. */
     private static List<String> passing(final Explanation explanation, final Item item) {
         final List<String> lines = new ArrayList<>(item.found() > 0 ? headroom(item) : missing(explanation, item));
         lines.add(ResultText.of(item.result(), item.reason(), 0, 0));
@@ -123,7 +123,7 @@ public final class RefusalWords {
                                 + " is responsive; bring one of them back as a source");
     }
 
-    /** The asker waits, and is told when a slot is free. */
+    /** Explains NO_SLOT, after which the requester waits to be notified of a free slot. */
     private static List<String> noSlot(final Item item) {
         final Slots slots = Objects.requireNonNull(item.slots(), "it takes slots");
         final String sources = slots.sources().stream()
@@ -224,12 +224,12 @@ public final class RefusalWords {
         }
     }
 
-    /** Why the whole request was refused, before its items were looked at. */
+    /** Explains why a whole request was refused before its items were examined. */
     public static String ofAll(final Explanation explanation) {
         return ResultText.of(explanation.result(), explanation.reason(), explanation.expected(), explanation.found());
     }
 
-    /** Whether the reason says more than the result. */
+    /** Formats the result, followed by the reason if there is one, as in {@code NO_SPACE / CHUNKS_FULL}. */
     public static String code(final ResultCode result, final Reason reason) {
         return reason == Reason.NONE || reason == Reason.NULL_VAL ? result.name() : result + " / " + reason;
     }

@@ -16,11 +16,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Writes a reservation anew with other items: the same sender, the same version. */
+/** Re-encodes a reservation request with different items, keeping its sender and space version. */
 final class Requests {
     private Requests() {}
 
-    /** A frame like the original, with other items. */
+    /** Returns a copy of the original request frame with its items replaced. */
     static DirectBuffer rewrite(final DirectBuffer original, final Explanation explanation, final List<Asked> items) {
         final RepositionKind kind = explanation.reposition();
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();

@@ -8,18 +8,18 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reservation as it stands in a journal, before anything is known of how it ended.
+ * A summary of a reservation request in the journal, without its result.
  *
- * @param timestampMs  of its batch.
- * @param em           extent manager that asks.
- * @param isReposition whether segments are to be rebuilt or moved.
- * @param items        that are asked for.
+ * @param timestampMs the timestamp of its batch.
+ * @param em the requesting extent manager.
+ * @param isReposition whether it is for rebuilding or moving segments.
+ * @param items the number of items in the request.
  */
 public record Reservation(long position, long timestampMs, int em, long version, boolean isReposition, int items) {
     private static final int MIN_LENGTH =
             MessageHeaderDecoder.ENCODED_LENGTH + ReserveForAllocationDecoder.BLOCK_LENGTH + Integer.BYTES;
 
-    /** Null where the entry is none, or is too short to tell. */
+    /** Decodes a journal entry. Returns null if it is not a reservation request or is truncated. */
     static @Nullable Reservation of(
             final long position,
             final long timestampMs,

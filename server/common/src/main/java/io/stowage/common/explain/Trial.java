@@ -25,8 +25,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Tries what would have helped: on a copy of the state right before a reservation something is changed, or something else is
- * asked for, and the reservation is applied. What is told as a way out was granted here.
+ * Tests whether a change to the cluster or the request would have let a refused reservation succeed, by running it on a
+ * copy of the state just before it. Every suggested remedy is verified this way.
  */
 public final class Trial implements AutoCloseable {
     private static final long OPERATOR_SESSION_ID = 1;
@@ -53,7 +53,7 @@ public final class Trial implements AutoCloseable {
         copy = new LocalEngine(new Engine(limits), entry.timestampMs());
     }
 
-    /** Whether an item is granted in full once something was changed. */
+    /** Returns whether an item is granted in full after {@code change} has been applied to the cluster. */
     boolean grantsAfter(final Consumer<Trial> change, final Explanation refused, final int item) {
         restore();
         isAsBefore = false;
@@ -61,7 +61,7 @@ public final class Trial implements AutoCloseable {
         return isGranted(entry.frame(), item);
     }
 
-    /** Whether an item is granted in full if something else is asked for in its place. */
+    /** Returns whether an item is granted in full if it is replaced by {@code instead}. */
     boolean grants(final Asked instead, final Explanation refused, final int item) {
         restore();
         final List<Asked> items = new ArrayList<>();
@@ -70,7 +70,10 @@ public final class Trial implements AutoCloseable {
         return isGranted(Requests.rewrite(entry.frame(), refused, items), item);
     }
 
-    /** A request that was refused in whole has left nothing that the next one could notice. */
+    /**
+     * Resets the copy to the original state if needed. A fully refused request changes nothing that affects the next
+     * trial.
+     */
     private void restore() {
         if (!isAsBefore) {
             copy.load(snapshot);
@@ -102,7 +105,7 @@ public final class Trial implements AutoCloseable {
         copy.configure(operator, key, value);
     }
 
-    /** Lets chunks take new data again, as far as that is for an operator to do. */
+    /** Ends a chunk's maintenance, isolation and removal, which are the exclusions that an operator can lift. */
     void release(final HeldBack held) {
         if (held.isMaintenance()) {
             copy.maintenance(operator, held.node(), false);

@@ -7,9 +7,9 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Says why no chunk of a pool takes anything new, whatever its space. */
+/** Explains why no chunk of a pool accepts new data, regardless of free space. */
 public final class UnusableChunks {
-    /** What keeps a chunk from taking anything: the first that holds counts. */
+    /** The reasons why a chunk accepts no new data. Each chunk is counted under only one. */
     private enum Cause {
         REMOVED("being removed", "return one to service with 'stowage chunk cancel-removal'"),
         NEW("awaiting a first keepalive", "wait for the first keepalive, or check that the daemon is running"),
@@ -30,10 +30,9 @@ public final class UnusableChunks {
 
     private final Map<Cause, Integer> counts = new EnumMap<>(Cause.class);
 
-    /** None so far. */
     public UnusableChunks() {}
 
-    /** Counts a chunk that is not in use, not healthy or isolated. */
+    /** Counts a chunk that is out of service, unhealthy or isolated. */
     public void add(final AdminState adminState, final Health health, final boolean isMaintenance) {
         counts.merge(cause(adminState, health, isMaintenance), 1, Integer::sum);
     }
@@ -54,7 +53,7 @@ public final class UnusableChunks {
         };
     }
 
-    /** Why nothing can be placed: as in {@code no chunk is usable: 2 are silent, 1 is in maintenance}. */
+    /** Summarises the causes, as in {@code no chunk is usable: 2 are lost, 1 is in maintenance}. */
     public String why(final long registered) {
         if (registered == 0) {
             return "no chunk is usable: none is registered";
@@ -72,7 +71,7 @@ public final class UnusableChunks {
                         .collect(Collectors.joining(", "));
     }
 
-    /** What helps. */
+    /** Returns advice on how to make a chunk usable. */
     public String remedy(final long registered) {
         if (registered == 0) {
             return "start 'stowage agent' on the storage nodes";

@@ -21,7 +21,10 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What would have let a refused item through: each one was tried. Cheapest first: ask otherwise, release, set, buy. */
+/**
+ * Finds remedies for a refused reservation item, each verified by a {@link Trial}. They are listed cheapest first:
+ * change the request, return chunks to service, change a setting, add hardware.
+ */
 public final class WaysOut {
     private static final long MIB = 1L << 20;
     private static final long MILLION = 1_000_000;
@@ -44,19 +47,25 @@ public final class WaysOut {
     }
 
     /**
-     * Something that would have helped.
+     * A change with which the item would have been granted.
      *
-     * @param text    in words, as in {@code asking for 2 replicas}.
-     * @param command that does it; empty: it is for the asker, or for hands.
+     * @param text a description, such as {@code asking for 2 replicas}.
+     * @param command the command that makes the change; empty for a change to the request or the hardware.
      */
     public record WayOut(String text, String command) {}
 
-    /** All that helps a refused item, at most one of a kind; none where no space or domain was missing. */
+    /**
+     * Returns the remedies for the item with the given index, at most one of each kind; none unless it lacked space,
+     * failure domains or slots.
+     */
     public static List<WayOut> of(final Explanation explanation, final int number, final Trial trial) {
         return new WaysOut(explanation, number, trial).all();
     }
 
-    /** Whether an item lacks something that could be had, and does not come by itself. */
+    /**
+     * Returns whether an item may have a remedy: it lacked space, failure domains or slots, for a reason that is not
+     * transient.
+     */
     public static boolean mayHelp(final Item item) {
         if (Refusals.passes(item.reason())) {
             return false;
@@ -121,7 +130,7 @@ public final class WaysOut {
         }
     }
 
-    /** Less parity leaves the shards as large as they are; fewer shards of data are larger ones, with the parity that was asked for. */
+    /** Tries fewer parity shards of the same size, and then fewer but larger data shards with the requested parity. */
     private void fewerShards() {
         for (int parity = asked.parity() - 1; parity > 0; parity--) {
             if (trial.grants(shards(asked.data(), parity, asked.segmentBytes()), explanation, number)) {
@@ -156,7 +165,7 @@ public final class WaysOut {
         }
     }
 
-    /** The largest size in MiB that goes through, found by halving. */
+    /** Suggests the largest segment size, in whole MiB, that is granted, found by binary search. */
     private void smallerSegments() {
         long low = 0;
         long high = (asked.segmentBytes() - 1) / MIB;
@@ -178,7 +187,7 @@ public final class WaysOut {
         final List<HeldBack> released = funnel == null
                 ? List.of()
                 : funnel.heldBack().stream().filter(Words::canRelease).toList();
-        // One after the other, so that no more is told than it takes.
+        // Return one more chunk to service at a time, and stop as soon as that is enough.
         for (int count = 1; count <= released.size(); count++) {
             final List<HeldBack> some = released.subList(0, count);
             if (trial.grantsAfter(t -> some.forEach(t::release), explanation, number)) {
@@ -207,7 +216,10 @@ public final class WaysOut {
         }
     }
 
-    /** The largest share in whole percent that lets it through, found by halving. */
+    /**
+     * Suggests the largest REBUILD_HEADROOM_MAX_PPM, in whole percent, with which the item is granted, found by binary
+     * search.
+     */
     private void cheaperHeadroom() {
         if (item.reason() != Reason.REBUILD_HEADROOM) {
             return;
@@ -271,7 +283,10 @@ public final class WaysOut {
         }
     }
 
-    /** A zone that the pool has and nothing can be chosen in needs a chunk there, not another zone. */
+    /**
+     * Suggests adding a chunk to an existing zone, and returns whether that helps. A zone without an eligible chunk
+     * needs a chunk, and not a new zone.
+     */
     private boolean moreInAZone(final @Nullable Place like, final long bytes) {
         for (final String each : explanation.zones()) {
             final String zone = each.substring(each.indexOf(' ') + 1);
@@ -288,7 +303,10 @@ public final class WaysOut {
         return false;
     }
 
-    /** New chunks stand apart as strict spread wants it, and so that they make no domain larger that is kept for. */
+    /**
+     * Returns the topology level at which added chunks get separate domains, so that they satisfy strict spread and
+     * enlarge no domain for which headroom is reserved.
+     */
     private int levelOfNew() {
         if (item.reason() == Reason.REBUILD_HEADROOM
                 && item.headroom() != null
@@ -300,7 +318,7 @@ public final class WaysOut {
                 : item.extents().getLast().lowestLevel();
     }
 
-    /** The smallest count that helps, up to a limit: by doubling, then by halving. 0: none does. */
+    /** Returns the smallest count up to {@code MAX_CHUNKS} that satisfies the predicate, or 0 if none does. */
     private static int fewest(final IntPredicate helps) {
         int high = 1;
         while (!helps.test(high)) {
@@ -350,7 +368,10 @@ public final class WaysOut {
         return funnel == null ? "" : funnel.poolName();
     }
 
-    /** At least as large as the largest there is, and large enough for one segment. */
+    /**
+     * Returns the capacity in bytes for an added chunk: at least that of the largest existing one, and enough for one
+     * segment.
+     */
     private long capacityFor(final long largest) {
         long bytes = Math.max(largest, MIB);
         final long free = MILLION - explanation.rules().headroomPpm();

@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Parts of sentences about placement. */
+/** Shared phrases for placement explanations. */
 public final class Words {
     private static final int PERCENT = 100;
     private static final int PPM_PER_PERCENT = 10_000;
 
     private Words() {}
 
-    /** As in {@code 3 replicas of 256 MiB, thick, CAPACITY, new data, pool default}. */
+    /** Describes a requested item, as in {@code 3 replicas of 256 MiB, thick, CAPACITY, new data, pool default}. */
     public static String asked(final Explanation explanation, final Asked asked) {
         final List<String> parts = new ArrayList<>();
         final RepositionKind kind = explanation.reposition();
@@ -76,12 +76,12 @@ public final class Words {
         return String.join(", ", parts);
     }
 
-    /** As in {@code chunk 3} or {@code chunks 3, 5 and 7}. */
+    /** Formats chunk IDs, as in {@code chunk 3} or {@code chunks 3, 5 and 7}. */
     public static String chunks(final List<Integer> ids) {
         return (ids.size() == 1 ? "chunk " : "chunks ") + list(ids);
     }
 
-    /** As in {@code 3, 5 and 7}. */
+    /** Formats a list, as in {@code 3, 5 and 7}. */
     static String list(final List<?> all) {
         final List<String> names = all.stream().map(String::valueOf).toList();
         return names.size() < 2
@@ -89,12 +89,12 @@ public final class Words {
                 : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
     }
 
-    /** As in {@code n4 (10.0.0.4)}. */
+    /** Formats a node's name and address, as in {@code n4 (10.0.0.4)}. */
     static String node(final Place place) {
         return place.nodeName().isEmpty() ? place.ip() : place.nodeName() + " (" + place.ip() + ")";
     }
 
-    /** A share, as in {@code 85 %}. */
+    /** Formats parts per million as a percentage, such as {@code 85 %}. */
     static String share(final long ppm) {
         return BigDecimal.valueOf(ppm)
                         .divide(BigDecimal.valueOf(PPM_PER_PERCENT))
@@ -102,7 +102,7 @@ public final class Words {
                         .toPlainString() + " %";
     }
 
-    /** Loads with as many decimals as it takes to tell them apart, one at least and four at most. */
+    /** Returns the number of decimals, from 1 to 4, needed to distinguish the loads when printed as percentages. */
     public static int decimals(final List<Double> loads) {
         for (int decimals = 1; decimals < 4; decimals++) {
             final int d = decimals;
@@ -123,7 +123,7 @@ public final class Words {
         return level.name().toLowerCase(Locale.ROOT);
     }
 
-    /** The domain of a place that is kept for. */
+    /** Names a chunk's failure domain at the level that the rebuild headroom protects. */
     static String domain(final RebuildHeadroom.Level level, final Place place) {
         return switch (level) {
             case NONE -> "nothing";
@@ -135,7 +135,10 @@ public final class Words {
         };
     }
 
-    /** Where anything is stored, as in {@code ; if chunk 7 is lost, about 28 % of it can be rebuilt; 96 GiB more on other nodes makes it all}. */
+    /**
+     * Describes the effect of losing the largest domain, as in {@code ; if chunk 7 is lost, all of it can be rebuilt}.
+     * Empty if nothing is stored.
+     */
     public static String loss(final Headroom headroom) {
         final Place largest = headroom.largest();
         if (largest == null) {
@@ -156,7 +159,7 @@ public final class Words {
                 && (held.isMaintenance() || held.isSubHealth() || held.adminState() == AdminState.REMOVING);
     }
 
-    /** As in {@code ending the maintenance of node n3}. */
+    /** Describes how to return a chunk to service, as in {@code ending the maintenance of node n3}. */
     static String release(final HeldBack held) {
         final List<String> ways = new ArrayList<>();
         if (held.isMaintenance()) {
@@ -185,7 +188,7 @@ public final class Words {
         return String.join("; ", commands);
     }
 
-    /** Why each chunk takes nothing new, as in {@code chunk 5 is DISCONNECTED}. */
+    /** Lists why each chunk accepts no new data, as in {@code chunk 5 is DISCONNECTED}, for at most eight chunks. */
     static String heldBack(final List<HeldBack> all) {
         final int shown = Math.min(all.size(), 8);
         return all.stream()
@@ -195,7 +198,10 @@ public final class Words {
                 + (all.size() > shown ? " and " + (all.size() - shown) + " more" : "");
     }
 
-    /** Maintenance is named whatever else holds: a node that reboots is silent too. */
+    /**
+     * Describes a chunk's state. Maintenance is always mentioned, because it explains why a rebooting node is
+     * unresponsive.
+     */
     private static String state(final HeldBack held) {
         final String own = held.adminState() != AdminState.IN_USE
                 ? held.adminState().name()

@@ -1,4 +1,7 @@
-/** Why a reservation got its chunks, or got none: the journal is applied again up to it, and alternatives are tried on a copy of that state. */
+/**
+ * Explains why a reservation got its chunks or was refused, by replaying the journal up to it and trying alternatives
+ * on a copy of that state.
+ */
 @NullMarked
 package io.stowage.common.explain;
 

@@ -17,8 +17,8 @@ import uk.co.real_logic.sbe.otf.OtfMessageDecoder;
 import uk.co.real_logic.sbe.otf.TokenListener;
 
 /**
- * The schema's own description of its messages, so that no command needs code of its own to be shown. Used by one thread at a
- * time.
+ * Decodes journal frames generically from the SBE schema, so that no command needs its own printing code. Not
+ * thread-safe.
  */
 public final class CommandSchema {
     private static final String UNKNOWN = "unknown";
@@ -31,17 +31,13 @@ public final class CommandSchema {
     /** Reads the schema. */
     public CommandSchema() {}
 
-    /** What a frame is: name of the message, as in {@code RegisterChunk}. */
+    /** Returns a frame's message name, such as {@code RegisterChunk}, or "unknown". */
     public String name(final DirectBuffer buffer, final int offset, final int length) {
         final List<Token> tokens = tokens(buffer, offset, length);
         return tokens == null ? UNKNOWN : name(tokens);
     }
 
-    /**
-     * Refuses a name that no entry of a log can have.
-     *
-     * @param name of a command, or of an entry of the host.
-     */
+    /** Throws {@link ToolException} unless the name is that of a command or host entry. */
     public void require(final String name) {
         final List<String> names = ir.messages().stream()
                 .filter(CommandSchema::isLogged)
@@ -54,9 +50,9 @@ public final class CommandSchema {
     }
 
     /**
-     * A message's fields as JSON.
+     * Returns a message's fields as JSON.
      *
-     * @param buffer with a frame of this schema whose lengths are right.
+     * @param buffer holds a well-formed frame of this schema.
      */
     public String fields(final DirectBuffer buffer, final int offset) {
         json.setLength(0);
@@ -64,17 +60,17 @@ public final class CommandSchema {
         return json.toString();
     }
 
-    /** Adds a message's fields as an object, on one line. */
+    /** Appends a message's fields as a one-line JSON object. */
     public void appendFields(final StringBuilder line, final DirectBuffer buffer, final int offset) {
         decode(buffer, offset, fields.to(line));
     }
 
-    /** Why a frame cannot be decoded: {@link Reason#NONE} if it can. */
+    /** Returns the reason why a frame cannot be decoded, or {@link Reason#NONE} if it can. */
     public Reason fault(final DirectBuffer buffer, final int offset, final int length) {
         return CommandShape.check(buffer, offset, length);
     }
 
-    /** Tells a listener all fields of a frame that has no {@link #fault}. */
+    /** Passes all fields of a frame to a listener. The frame must have no {@link #fault}. */
     public void walk(final DirectBuffer buffer, final int offset, final int length, final TokenListener listener) {
         if (tokens(buffer, offset, length) != null) {
             decode(buffer, offset, listener);
@@ -92,7 +88,7 @@ public final class CommandSchema {
                 listener);
     }
 
-    /** The text in a field of characters: UTF-8, up to the first zero. */
+    /** Decodes a fixed-length character field as UTF-8, up to the first NUL. */
     public static String text(final DirectBuffer buffer, final int index, final int fieldLength) {
         int length = 0;
         while (length < fieldLength && buffer.getByte(index + length) != 0) {
@@ -103,7 +99,10 @@ public final class CommandSchema {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** The name of a value in the enumeration between two tokens; null if it has none. */
+    /**
+     * Returns the name of a value in the enumeration whose tokens span {@code from} to {@code to}; null if it is
+     * unknown.
+     */
     public static @Nullable String enumName(final List<Token> tokens, final int from, final int to, final long value) {
         for (int i = from + 1; i < to; i++) {
             if (tokens.get(i).encoding().constValue().longValue() == value) {
@@ -113,7 +112,7 @@ public final class CommandSchema {
         return null;
     }
 
-    /** All tokens of all messages that a log may hold. */
+    /** Returns the schema tokens of each message type that can appear in a log. */
     public List<List<Token>> logged() {
         return ir.messages().stream().filter(CommandSchema::isLogged).toList();
     }

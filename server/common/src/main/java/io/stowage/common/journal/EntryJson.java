@@ -10,14 +10,14 @@ import uk.co.real_logic.sbe.otf.TokenListener;
 import uk.co.real_logic.sbe.otf.Types;
 
 /**
- * The fields of a message as JSON on one line, in the form of SBE's own printer, which lays them out over lines, is several times slower, and cuts names at the
- * first character that is not ASCII.
+ * Prints a message's fields as one line of JSON, in the format of SBE's JSON printer. That printer is not used because
+ * it writes multiple lines, is several times slower, and truncates strings at the first non-ASCII character.
  */
 final class EntryJson implements TokenListener {
     private StringBuilder json = new StringBuilder();
     private int depth;
 
-    /** Where the next message goes. */
+    /** Sets the builder to which the next message is appended. */
     EntryJson to(final StringBuilder line) {
         json = line;
         depth = 0;

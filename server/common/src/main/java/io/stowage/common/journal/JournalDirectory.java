@@ -12,11 +12,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the journal that a command is to read. */
+/** Inspects a data directory for commands that read its journal. */
 public final class JournalDirectory {
     private JournalDirectory() {}
 
-    /** The directory itself, if a server ever ran on it. */
+    /** Returns the directory if it has a journal, and throws {@link ToolException} otherwise. */
     public static Path require(final Path directory) {
         if (!Files.isDirectory(directory.resolve("journal"))) {
             throw new ToolException("there is no journal in " + directory + "; name the data directory of a server");
@@ -25,8 +25,8 @@ public final class JournalDirectory {
     }
 
     /**
-     * The settings that its server runs with, as far as its own configuration file tells them, and the limits that it has left there:
-     * another limit would have refused other commands.
+     * Loads the directory's configuration file and the limits that its server recorded. A replay needs those limits,
+     * because different ones would refuse different commands.
      */
     public static Settings settings(final Path directory, final Map<String, String> overrides) {
         final Path file = directory.resolve(Settings.FILE);
@@ -34,9 +34,9 @@ public final class JournalDirectory {
     }
 
     /**
-     * The same with another configuration file.
+     * Loads the given configuration file and the limits that the directory's server recorded.
      *
-     * @param file to be read; null: none.
+     * @param file the configuration file, or null for none.
      */
     public static Settings settings(
             final Path directory, final @Nullable Path file, final Map<String, String> overrides) {
@@ -45,9 +45,8 @@ public final class JournalDirectory {
     }
 
     /**
-     * The oldest position at which the state is known and from which the journal goes on.
-     *
-     * @return 0 as long as the journal is whole; that of a snapshot where its oldest files were removed, or the limits changed.
+     * Returns the oldest position from which the journal can be replayed: 0 for a complete journal, or a snapshot's
+     * position if old files were removed or the limits changed.
      */
     public static long oldestState(final Path directory) {
         final long first = Math.max(JournalStat.beginning(directory), new SnapshotStore(directory).limitsSince());

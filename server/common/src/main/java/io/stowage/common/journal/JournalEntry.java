@@ -7,15 +7,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One entry of a journal, kept.
+ * A copy of one journal entry.
  *
- * @param position    of the log after it.
- * @param timestampMs of its batch.
- * @param sessionId   that sent it.
- * @param frame       from offset 0 to the buffer's capacity; never changed.
+ * @param position the log position after the entry.
+ * @param timestampMs the timestamp of its batch.
+ * @param sessionId the sender's session.
+ * @param frame the frame, from offset 0 to the buffer's capacity; never modified.
  */
 public record JournalEntry(long position, long timestampMs, long sessionId, int flags, DirectBuffer frame) {
-    /** Keeps an entry beyond the call that delivers it. */
+    /** Copies an entry, so that it stays valid after the reader's callback returns. */
     public static JournalEntry copy(
             final long position,
             final long timestampMs,
@@ -29,15 +29,14 @@ public record JournalEntry(long position, long timestampMs, long sessionId, int 
         return new JournalEntry(position, timestampMs, sessionId, flags, new UnsafeBuffer(bytes));
     }
 
-    /** Applies it. */
     public void applyTo(final Engine engine, final ReplySink sink) {
         engine.onEntry(position, timestampMs, sessionId, frame, 0, frame.capacity(), sink);
     }
 
     /**
-     * Applies a reservation, and tells how it was decided.
+     * Applies this reservation request to the engine, and returns a trace of the decision.
      *
-     * @param extent whose runners-up are wanted, from 0.
+     * @param extent the 0-based index of the extent for which runner-up chunks are recorded.
      */
     public Explanation explainBy(final Engine engine, final long extent) {
         return engine.explain(position, timestampMs, sessionId, frame, 0, frame.capacity(), extent);

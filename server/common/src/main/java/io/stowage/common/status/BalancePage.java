@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How far balance, spread repair and drains are, and what is in their way. */
+/** Builds the status page that shows the progress of balance, spread repair and drains, and what blocks them. */
 public final class BalancePage {
     private static final long WHOLE_PPM = 1_000_000;
 
@@ -43,7 +43,7 @@ public final class BalancePage {
         safety = DataSafety.of(state);
     }
 
-    /** Moves off the chunks of a node, by the last reason of each chunk. */
+    /** The key by which refused moves are grouped: the source node, and the latest refusal of each of its chunks. */
     private record Refused(String node, ResultCode result, Reason reason, String text) {}
 
     public static Page of(final BlockingQueries state) {
@@ -57,7 +57,7 @@ public final class BalancePage {
                 + (status.paused() ? "; balance is paused" : "");
     }
 
-    /** Of a run that has begun: how far it is, and when it ends if it moves. */
+    /** Describes the progress of a balance run, with the estimated time left if it is running. */
     static String progress(final BalanceRow row) {
         return MoveWords.progress(row.movedBytes(), row.toMoveBytes() + row.underWayBytes())
                 + (row.state() == BalanceState.RUNNING
@@ -65,7 +65,7 @@ public final class BalancePage {
                         : "");
     }
 
-    /** The first lines on a tier of a pool. */
+    /** Adds the opening lines for one tier of a pool: its name, balance state and hint. */
     public static void addState(final Lines lines, final Fleet fleet, final BalanceRow row) {
         lines.gap()
                 .add("pool", fleet.poolName(row.pool()) + ", " + row.tier() + " tier")
@@ -207,7 +207,7 @@ public final class BalancePage {
         lines.add("spread", words);
     }
 
-    /** The most first. */
+    /** Counts the refused moves by node and reason, most frequent first. */
     private List<Map.Entry<Refused, Long>> refused(final List<TargetRow> targets) {
         final Map<Refused, Long> moves = new LinkedHashMap<>();
         for (final TargetRow chunk : targets) {

@@ -24,11 +24,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the server says about emptying a set of chunks: whether it can be done, how far it is, and what is left afterwards. */
+/**
+ * The server's assessment of draining a set of chunks: its feasibility, its progress, and the free space and spread
+ * that would remain.
+ */
 public final class DrainContract {
     private static final long WHOLE_PPM = 1_000_000;
 
-    /** A bound is rounded up to the last printed digit. */
+    /** The printed precision, 0.1 %. An upper bound is rounded up to it. */
     private static final long PRINTED_PPM = 1_000;
 
     private final Fleet fleet;
@@ -44,7 +47,7 @@ public final class DrainContract {
         this.fleet = fleet;
         this.chunks = List.copyOf(chunks);
         final boolean isSteered = Moves.areSteered(state);
-        // To the server an empty set is that of all chunks which leave.
+        // The server reads an empty set as all chunks that are being removed.
         final Collection<Integer> named = areAll ? List.of() : chunks;
         rows = isSteered && !chunks.isEmpty() ? state.moves().drain(named) : List.of();
         shortfalls = rows.stream().anyMatch(row -> row.lessSpread() || !row.feasible())
@@ -60,17 +63,20 @@ public final class DrainContract {
                 : new RoomToLeave(state, fleet, Set.copyOf(chunks)).lack();
     }
 
-    /** Below level 3 of the rules it knows only what is lacking, by sums. */
+    /**
+     * Queries the assessment for the given chunks. Below feature level 3 only the shortfall is known, estimated from
+     * totals.
+     */
     public static DrainContract of(final BlockingQueries state, final Fleet fleet, final Collection<Integer> chunks) {
         return new DrainContract(state, fleet, chunks, false);
     }
 
-    /** Of all chunks that are being removed, which the question need not list. */
+    /** Queries the assessment for all chunks that are being removed, without listing them in the query. */
     static DrainContract ofAll(final BlockingQueries state, final Fleet fleet, final Collection<Integer> leaving) {
         return new DrainContract(state, fleet, leaving, true);
     }
 
-    /** What is lacking, and what helps; none where it is feasible. */
+    /** Returns a description of what the drain lacks, with a remedy; empty if it is feasible. */
     public Optional<String> lack() {
         return lack;
     }
@@ -101,14 +107,17 @@ public final class DrainContract {
         return rows.stream().mapToLong(DrainRow::startBytes).sum();
     }
 
-    /** Pools are emptied side by side, so the slowest tells the end. */
+    /**
+     * Returns the lower estimate of the time left, or 0 if it is unknown. Pools drain in parallel, so the slowest
+     * determines it.
+     */
     public long soonestMs() {
         return latestMs() == 0
                 ? 0
                 : rows.stream().mapToLong(DrainRow::soonestMs).max().orElse(0);
     }
 
-    /** 0: not known. */
+    /** Returns the upper estimate of the time left, or 0 if it is unknown. */
     public long latestMs() {
         return lack.isPresent() || rows.stream().anyMatch(row -> row.leftBytes() > 0 && row.latestMs() == 0)
                 ? 0
@@ -122,7 +131,7 @@ public final class DrainContract {
         return lack.isPresent() ? "blocked until there is free space" : MoveWords.range(soonestMs(), latestMs());
     }
 
-    /** What an operator should know although it is feasible. */
+    /** Returns a warning for each pool and tier in which the drain is feasible but reduces spread. */
     public List<String> warnings() {
         return rows.stream()
                 .filter(row -> row.feasible() && row.lessSpread() && row.leftBytes() > 0)
@@ -130,7 +139,7 @@ public final class DrainContract {
                 .toList();
     }
 
-    /** Sentences for a question; empty where nothing is to be moved. */
+    /** Returns a summary for a confirmation prompt; empty if there is nothing to move. */
     public String brief() {
         return leftBytes() == 0
                 ? ""
@@ -141,7 +150,7 @@ public final class DrainContract {
                                 .collect(Collectors.joining());
     }
 
-    /** As in {@code 8 chunks on n1, n2}. */
+    /** Describes the drained chunks, as in {@code 8 chunks on n1, n2}. */
     String what() {
         return Text.count(chunks.size(), "chunk")
                 + (chunks.isEmpty()
@@ -249,7 +258,7 @@ public final class DrainContract {
                 .toList();
     }
 
-    /** What a drain that is not feasible lacks, and what helps. */
+    /** Describes what an infeasible drain lacks in one pool and tier, with a remedy. */
     private String lack(final DrainRow row) {
         final Tier other = row.tier() == Tier.CAPACITY ? Tier.PERFORMANCE : Tier.CAPACITY;
         final boolean hasOtherTier = fleet.chunks().stream()

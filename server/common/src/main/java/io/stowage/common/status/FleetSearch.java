@@ -14,14 +14,14 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the chunk, node or pool that a person named, or says why not. */
+/** Resolves user-supplied names and IDs to chunks, nodes and pools, with helpful errors. */
 public final class FleetSearch {
     private FleetSearch() {}
 
     /**
-     * A chunk that must be there.
+     * Returns the chunk with this ID.
      *
-     * @throws ToolException if it is not.
+     * @throws ToolException if there is none.
      */
     public static ChunkRow chunk(final Fleet fleet, final int id) {
         final ChunkRow chunk = fleet.find(id);
@@ -32,9 +32,9 @@ public final class FleetSearch {
     }
 
     /**
-     * A chunk by name.
+     * Returns the chunk with this name.
      *
-     * @param name as in {@code n3:10201} or {@code 10.0.0.3:10201}; a node's alone, where it has one chunk.
+     * @param name as in {@code n3:10201} or {@code 10.0.0.3:10201}; the port is optional if the node has one chunk.
      * @throws ToolException if there is none, or more than one.
      */
     public static ChunkRow chunk(final Fleet fleet, final String name) {
@@ -58,7 +58,7 @@ public final class FleetSearch {
     }
 
     /**
-     * A node by name.
+     * Returns the node with this name.
      *
      * @param name its host name, with or without the domain, or its data IP.
      * @throws ToolException if there is none, or more than one.
@@ -89,7 +89,7 @@ public final class FleetSearch {
                                         .collect(Collectors.joining(", ")));
     }
 
-    /** The nodes whose whole name, in any case, or whose data IP this is. */
+    /** Returns the nodes whose full name (ignoring case) or data IP equals {@code name}. */
     public static List<NodeRow> called(final List<NodeRow> nodes, final String name) {
         final String ip = canonical(name);
         return nodes.stream()
@@ -99,7 +99,7 @@ public final class FleetSearch {
     }
 
     /**
-     * A pool by name or id.
+     * Returns the pool with this name or ID.
      *
      * @throws ToolException if there is none.
      */
@@ -121,7 +121,10 @@ public final class FleetSearch {
         return nearest.isEmpty() ? "" : "; the nearest one is '" + nearest + "'";
     }
 
-    /** Null where the name is a node's alone. Without brackets the last group of an IPv6 address would be taken for a port. */
+    /**
+     * Parses HOST:PORT, or returns null if there is no port. Checks for a plain IP address first, because the last
+     * group of an IPv6 address looks like a port.
+     */
     private static @Nullable HostPort endpointOf(final String name) {
         try {
             return isIp(name) ? null : HostPort.parseLenient(name);
@@ -134,7 +137,7 @@ public final class FleetSearch {
         return !canonical(text).isEmpty();
     }
 
-    /** An address as the server writes it; empty where it is none. */
+    /** Returns an IP address in the server's format; empty if the text is not an IP address. */
     private static String canonical(final String text) {
         try {
             final IpAddresses.Words words = IpAddresses.parse(text);
@@ -144,7 +147,7 @@ public final class FleetSearch {
         }
     }
 
-    /** Whether its segments are rebuilt from others, and not moved. */
+    /** Returns whether a chunk is DISCONNECTED or LOST, so that its segments must be rebuilt and cannot be moved. */
     public static boolean isDead(final ChunkRow chunk) {
         return chunk.health() == Health.DISCONNECTED || chunk.health() == Health.LOST;
     }

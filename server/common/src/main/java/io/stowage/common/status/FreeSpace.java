@@ -7,10 +7,11 @@ import io.stowage.server.health.Observation;
 import java.util.List;
 
 /**
- * The free space of one tier of a pool as user data, like Ceph's MAX AVAIL: whole thick extents that the engine would grant, rounded down.
+ * The free space of one tier of a pool as user data, like Ceph's MAX AVAIL: the whole thick extents that the engine
+ * would grant, rounded down.
  *
- * @param amount     as in {@code 23 GiB}.
- * @param redundancy as in {@code at 3 replicas, or 34.5 GiB at 2}; without a figure, the reason.
+ * @param amount as in {@code 23 GiB}.
+ * @param redundancy as in {@code at 3 replicas, or 34.5 GiB at 2}; or, if there is no amount, the reason.
  */
 public record FreeSpace(String amount, String redundancy) {
     static final FreeSpace NONE = new FreeSpace("none", "");
@@ -35,7 +36,7 @@ public record FreeSpace(String amount, String redundancy) {
                 .orElse(new FreeSpace("not known", "as user data: the server is too old"));
     }
 
-    /** The raw free space while the licence is expired. */
+    /** Describes the raw free space that will be available once an expired licence is renewed. */
     static String afterRenewal(final HeadroomRow row) {
         return "the licence has expired; after its renewal, new data may take " + Text.bytes(row.newBytes()) + " raw";
     }
@@ -45,7 +46,10 @@ public record FreeSpace(String amount, String redundancy) {
         return roundedDown(Math.min(extents, row.newBytes() / replicas / Math.max(1, extentBytes)) * extentBytes);
     }
 
-    /** Sizes are printed to the nearest tenth of their unit, and from 100 units on to the nearest unit. */
+    /**
+     * Formats a size rounded down to the printed precision: a tenth of the unit, or a whole unit from 100 units
+     * upwards.
+     */
     static String roundedDown(final long bytes) {
         final long unit = 1L << ((63 - Long.numberOfLeadingZeros(bytes | 1)) / 10 * 10);
         final long whole = bytes / unit;

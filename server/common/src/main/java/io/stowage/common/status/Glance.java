@@ -31,25 +31,31 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code health}, {@code status}, {@code recover status} and {@code rebalance status} say, from one look at the state and in pieces that a page can lay out. */
+/**
+ * Provides the content of {@code health}, {@code status}, {@code recover status} and {@code rebalance status} from one
+ * observation of the cluster, in parts that a page can lay out.
+ */
 public final class Glance {
     private final BlockingQueries state;
     private final Observation seen;
     private final Observation withFleet;
 
-    /** The state does not know which members run, so their answers are given. */
+    /**
+     * Observes the cluster. The members' responses are passed in, because the engine does not know which members are
+     * running.
+     */
     public Glance(final BlockingQueries state, final List<MemberAnswer> members) {
         this.state = state;
         seen = Observation.of(state, members);
         withFleet = seen.withFleet(state);
     }
 
-    /** That of {@code health}. */
+    /** Returns the full diagnosis, as {@code stowage health} shows it. */
     public Diagnosis diagnosis() {
         return Diagnosis.inFull(seen);
     }
 
-    /** The JSON of {@code status}. */
+    /** Returns the JSON of {@code stowage status}. */
     public Object status() {
         return StatusPage.page(state, seen).json();
     }
@@ -58,7 +64,7 @@ public final class Glance {
         return seen.status();
     }
 
-    /** One row for each of these members, whether or not it has reported. */
+    /** Returns one status row for each of these members, whether or not it has reported. */
     public List<Map<String, @Nullable Object>> members(final List<Integer> ids) {
         return ids.stream().map(this::member).toList();
     }
@@ -71,12 +77,15 @@ public final class Glance {
         return Json.object("member", id, "status", status == null ? null : MemberText.of(status));
     }
 
-    /** With all chunks and nodes. */
+    /** Returns the inventory with all chunks and nodes. */
     public Fleet fleet() {
         return withFleet.fleet();
     }
 
-    /** Of each tier of each pool: what new data may take, what the data survives, and what the free space could rebuild. */
+    /**
+     * Returns a row for each tier of each pool: the space for new data, the failures that the data survives, and the
+     * losses that the free space could rebuild.
+     */
     public List<Map<String, @Nullable Object>> pools() {
         return seen.headroom().stream().map(this::pool).toList();
     }
@@ -118,7 +127,7 @@ public final class Glance {
                 safety.map(SafetyJson::pool).orElse(null));
     }
 
-    /** Fill and mode of each tier of the pools that have a PERFORMANCE tier. */
+    /** Returns the fill and mode of each tier of the pools that have a PERFORMANCE tier. */
     public List<Map<String, @Nullable Object>> tiers() {
         return seen.tiers().stream()
                 .filter(TierState::isTiered)
@@ -132,7 +141,7 @@ public final class Glance {
                 .toList();
     }
 
-    /** The share of local replicas in each tier with attached volumes. */
+    /** Returns the share of local replicas in each tier with attached volumes. */
     public List<Map<String, @Nullable Object>> locality() {
         return seen.tiers().stream()
                 .filter(tier -> tier.attached() > 0)
@@ -162,12 +171,12 @@ public final class Glance {
                 Stream.of(words).filter(each -> !each.isEmpty()).toList());
     }
 
-    /** Missing segments whose extents may lose no other one. */
+    /** Returns the number of missing segments whose extents have no redundancy left. */
     public long atRisk() {
         return seen.recovery().stream().mapToLong(RecoveryRow::missingAtRisk).sum();
     }
 
-    /** The rebuild, the drains, spread repair and balance, as far as they have work. */
+    /** Returns a progress row for each rebuild, drain, spread repair and balance that has work left. */
     public List<Map<String, @Nullable Object>> moves() {
         final List<Map<String, @Nullable Object>> moves = new ArrayList<>();
         if (Missing.of(seen).segments() > 0) {
@@ -239,7 +248,7 @@ public final class Glance {
                 "words", Stream.of(words).filter(each -> !each.isEmpty()).toList());
     }
 
-    /** As {@code chunk list} has it: {@code DISCONNECTED REMOVING}. */
+    /** Formats a chunk's state as {@code chunk list} does, such as {@code DISCONNECTED REMOVING}. */
     public static String stateOf(final ChunkRow chunk) {
         return Usage.state(chunk);
     }

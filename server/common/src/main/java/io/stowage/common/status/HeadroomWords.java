@@ -12,21 +12,27 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What the free space of a pool could rebuild, and what it still takes, in words. None of this says what the data survives. */
+/**
+ * Describes a pool's free space: which losses it suffices to rebuild, and how much new data still fits. This is
+ * separate from which failures the data survives.
+ */
 public final class HeadroomWords {
 
     private HeadroomWords() {}
 
     /**
-     * The raw bytes that new data may still take.
+     * Describes the raw bytes that new data may still use.
      *
-     * @param loss the worst one; null: the server is too old to report it.
+     * @param loss the worst possible loss; null if the server is too old to report it.
      */
     static String rawFree(final HeadroomRow row, final @Nullable WorstLoss loss) {
         return loss == null ? kept(row) : PoolRoom.taken(row);
     }
 
-    /** What the free space could rebuild, and what would become of the worst loss where not all of it can be rebuilt. */
+    /**
+     * Describes the losses that the free space could rebuild, and the effect of the worst loss if it cannot be rebuilt
+     * in full.
+     */
     public static List<String> rebuild(final HeadroomRow row, final Observation seen) {
         return rebuild(
                 row,
@@ -47,7 +53,10 @@ public final class HeadroomWords {
         return PoolRoom.isLosable(row) ? List.of(losable, loss.text(isMore)) : List.of(loss.text(isMore));
     }
 
-    /** The free space of a node that other nodes cannot match; empty if there is none. */
+    /**
+     * Describes free space that is stranded on a node because other nodes lack space for the siblings; empty if there
+     * is none.
+     */
     static String stranded(final UsableRoomRow row, final String node) {
         return row.strandedNode() == 0
                 ? ""
@@ -55,7 +64,10 @@ public final class HeadroomWords {
                         + Text.bytes(row.missingBytes()) + " more on other nodes";
     }
 
-    /** As in {@code 1 rack} and {@code 7 nodes}, the largest kind first. */
+    /**
+     * Lists how many failure domains of each level the free space could rebuild, largest level first, such as
+     * {@code 1 rack} and {@code 7 nodes}.
+     */
     static List<String> losableWays(final HeadroomRow row) {
         final List<String> ways = new ArrayList<>();
         add(ways, row.losableZones(), "zone");
@@ -86,12 +98,12 @@ public final class HeadroomWords {
                         + " too few are left for the widest extent, or too little free space";
     }
 
-    /** Keeps a figure above 1 from being read as failures at once. */
+    /** Returns a suffix which clarifies that a count above 1 means successive failures, not simultaneous ones. */
     static String inTurn(final int losableChunks) {
         return losableChunks > 1 ? ", each rebuilt before the next fails" : "";
     }
 
-    /** As in {@code 1 rack, 7 nodes or 9 chunks}; empty where all are 0. */
+    /** Formats counts of failure domains, as in {@code 1 rack, 7 nodes or 9 chunks}; empty if all are 0. */
     static String ways(final int zones, final int racks, final int nodes, final int chunks) {
         final List<String> ways = new ArrayList<>();
         add(ways, zones, "zone");
@@ -107,7 +119,7 @@ public final class HeadroomWords {
         }
     }
 
-    /** All but the first, as in {@code , 7 nodes or 9 chunks}. */
+    /** Joins all elements but the first, as in {@code , 7 nodes or 9 chunks}. */
     private static String join(final List<String> ways) {
         final StringBuilder joined = new StringBuilder();
         for (int i = 1; i < ways.size(); i++) {
@@ -116,7 +128,7 @@ public final class HeadroomWords {
         return joined.toString();
     }
 
-    /** Of a server that keeps the whole room of a domain, or nothing. */
+    /** Describes the headroom of an older server, which reserves either the space for a whole domain or nothing. */
     private static String kept(final HeadroomRow row) {
         final String left = Text.bytes(row.newBytes()) + " raw for new data";
         if (row.kept() != FailureDomain.NONE) {

@@ -10,14 +10,14 @@ import java.util.List;
 
 /** Formats health findings for a terminal. */
 public final class HealthText {
-    /** Lists every affected component, and the details of consequences too. */
+    /** The limit that lists every affected component, and also the details of consequences. */
     public static final int ALL = Integer.MAX_VALUE;
 
     private static final String INDENT = "    ";
 
     private HealthText() {}
 
-    /** As in {@code WARN}, in its colour where a screen has some. */
+    /** Formats a severity, such as {@code WARN}, with ANSI colour if requested. */
     public static String of(final Level level, final boolean hasColour) {
         final String colour = switch (level) {
             case OK -> "32";

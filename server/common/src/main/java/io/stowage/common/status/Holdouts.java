@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The extent managers that leaving chunks wait for, and what keeps them. */
+/**
+ * Finds the extent managers that still have segments or reservations on draining chunks, and what prevents them from
+ * moving these.
+ */
 public final class Holdouts {
     private static final int NAMED_MAX = 3;
 
@@ -40,13 +43,13 @@ public final class Holdouts {
         blockers = Blockers.of(state);
     }
 
-    /** Segments, or reservations for some. */
+    /** Returns whether a tier of a chunk has any segments, reservations or prefetched placements. */
     public static boolean holdsAnything(final SpaceRow row) {
         return row.segments() + row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx() + row.prefetched()
                 > 0;
     }
 
-    /** The chunks that are not empty. */
+    /** Returns the IDs of the chunks that are not empty yet. */
     public List<Integer> holding() {
         return holding;
     }
@@ -55,14 +58,20 @@ public final class Holdouts {
         return holders.isEmpty();
     }
 
-    /** As in {@code extent manager 21 (12 segments), 22 (3 segments, silent for 50 s)}. */
+    /**
+     * Lists the first few extent managers, as in {@code extent manager 21 (12 segments), 22 (3 segments, unresponsive
+     * for 50 s)}.
+     */
     public String text() {
         return "extent manager "
                 + holders.values().stream().limit(NAMED_MAX).map(this::text).collect(Collectors.joining(", "))
                 + (holders.size() > NAMED_MAX ? " and " + (holders.size() - NAMED_MAX) + " more" : "");
     }
 
-    /** What no waiting mends; a line stays the same while its cause lasts. */
+    /**
+     * Returns a remedy for each blocker that will not clear by itself. A line's text stays the same while its cause
+     * lasts.
+     */
     public List<String> remedies() {
         return blockers()
                 .filter(blocker -> !blocker.passes())

@@ -4,7 +4,7 @@ import io.stowage.common.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lines under short heads, as {@code status} has them. */
+/** Builds wrapped text with a short label in the left column, in the style of {@code stowage status}. */
 public final class Lines {
     private static final int WIDTH = 80;
     private static final int HEAD = 10;
@@ -12,13 +12,13 @@ public final class Lines {
 
     private final List<String> lines = new ArrayList<>();
 
-    /** As in {@code n1, n2 and 40 more}. */
+    /** Joins at most eight names and counts the rest, as in {@code n1, n2 and 40 more}. */
     public static String some(final List<String> names) {
         return String.join(", ", names.subList(0, Math.min(NAMED_MAX, names.size())))
                 + (names.size() > NAMED_MAX ? " and " + Text.count(names.size() - NAMED_MAX) + " more" : "");
     }
 
-    /** Nothing where the text is empty. */
+    /** Adds a labelled line, unless the text is empty. */
     public Lines add(final String head, final String text) {
         if (!text.isEmpty()) {
             lines.add(Text.wrap(head + " ".repeat(HEAD - head.length()), text, WIDTH));
@@ -26,7 +26,7 @@ public final class Lines {
         return this;
     }
 
-    /** The first few, under one head. */
+    /** Adds at most eight lines under one label, and a count of the rest. */
     public Lines add(final String head, final List<String> texts) {
         for (int i = 0; i < Math.min(NAMED_MAX, texts.size()); i++) {
             add(i == 0 ? head : "", texts.get(i));
@@ -41,7 +41,7 @@ public final class Lines {
         return this;
     }
 
-    /** An empty line between two blocks. */
+    /** Adds a blank line, unless the text is still empty. */
     public Lines gap() {
         return lines.isEmpty() ? this : verbatim("");
     }

@@ -4,9 +4,9 @@ import io.stowage.codecs.wire.MemberStatus;
 import io.stowage.common.text.Text;
 import org.jspecify.annotations.Nullable;
 
-/** A member's status as {@code cluster status} and the console show it. What is not known is a dash. */
+/** A member's status as {@code cluster status} and the console show it. Unknown values are shown as a dash. */
 public record MemberText(String lag, String free, String flush, String certificate) {
-    /** The status is null if the member has no recent report. */
+    /** Formats a member's status, which is null if the member has no recent report. */
     public static MemberText of(final @Nullable MemberStatus status) {
         return status == null
                 ? new MemberText("-", "-", "-", "-")

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What a pool still takes once some chunks are gone. An engine in this process finds it by the same rules: it is told the cluster's settings, and of the chunks that
- * stay, which are empty there, or hold what they are to hold.
+ * Computes how much new data a pool would accept after some chunks are removed. To apply the real rules, it runs an
+ * in-process engine with the cluster's settings and the remaining chunks, either empty or with a given usage.
  */
 public final class PoolWithout {
     private static final JsonMapper JSON = new JsonMapper();
@@ -51,17 +51,17 @@ public final class PoolWithout {
                 .toList();
     }
 
-    /** The chunks that stay. */
+    /** Returns the pool's remaining chunks that are in use and not lost. */
     List<ChunkRow> left() {
         return left;
     }
 
-    /** What the removal of a chunk would put an end to: a clause for each tier that would take no new data any more. */
+    /** Returns a warning for each tier that would stop accepting new data if the chunk were removed. */
     public static List<String> warnings(final BlockingOperator operator, final int chunk) {
         return warnings(operator, Set.of(chunk));
     }
 
-    /** The same of several chunks. */
+    /** Returns a warning for each tier that would stop accepting new data if all these chunks were removed. */
     public static List<String> warnings(final BlockingOperator operator, final Set<Integer> chunks) {
         if (operator.rules().level() < RulesLevel.V0_3) {
             return List.of();
@@ -98,16 +98,18 @@ public final class PoolWithout {
                                 + " are usable then");
     }
 
-    /** How much new data may fill in all; 0: an extent finds too few nodes. */
+    /**
+     * Returns the bytes that new data could fill if the remaining chunks were empty; 0 if there are too few nodes for
+     * an extent.
+     */
     private long fillable(final Tier tier, final int widest) {
         final HeadroomRow room = headroom(tier, widest, Map.of());
         return room == null ? 0 : room.newBytes();
     }
 
     /**
-     * What the tier could take and lose if its chunks held so many bytes, by their ids.
-     *
-     * @return null: an extent finds too few nodes.
+     * Returns the tier's headroom if the remaining chunks held the given bytes, by chunk ID; null if there are too few
+     * nodes for an extent.
      */
     public @Nullable HeadroomRow headroom(final Tier tier, final int widest, final Map<Integer, Long> heldBytes) {
         final int count = Math.max(Limits.small().chunks(), left.size());

@@ -20,13 +20,13 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the recovery of a cluster is.
+ * The progress of a cluster's rebuild.
  *
- * @param ems      what each extent manager misses.
- * @param obstacles extent managers that have lost data, or are silent.
- * @param known    what is missing, with what they do not speak of.
- * @param steering with what runs.
- * @param slots    that all living chunks have.
+ * @param ems the missing segments that each extent manager reports.
+ * @param obstacles the extent managers that have lost data or are unresponsive.
+ * @param known all missing segments, including those that no extent manager has reported.
+ * @param steering the number and average duration of the running repositions.
+ * @param slots the total copy slots of all healthy chunks.
  */
 public record Recovery(
         List<RecoveryRow> ems,
@@ -35,10 +35,13 @@ public record Recovery(
         SteeringStatus steering,
         long slots,
         long held) {
-    /** Beyond the bound that all slots set where none is ever idle: what it took in the worst of the scenarios that are measured. */
+    /**
+     * The ratio of actual to ideal rebuild time in the worst measured scenario. The ideal time assumes that no slot is
+     * ever idle.
+     */
     private static final double WORST = 1.2;
 
-    /** Asks for what is not known yet. */
+    /** Builds the status from an observation, and queries the slots and settings that it lacks. */
     public static Recovery of(final BlockingQueries operator, final Observation seen) {
         final List<Integer> alive = seen.withFleet(operator).fleet().chunks().stream()
                 .filter(chunk -> chunk.health() == Health.HEALTHY)
@@ -59,7 +62,7 @@ public record Recovery(
                 alive.stream().mapToLong(chunk -> slots.getOrDefault(chunk, 0)).sum());
     }
 
-    /** In one line: what is missing, what runs, and how long it takes. */
+    /** Summarises the missing segments, running repositions and time left in one line. */
     public String brief() {
         return (missing() == 0 ? "nothing missing" : Text.count(missing(), "segment") + " missing") + ", "
                 + Text.count(steering.repositions(), "reposition") + " running"
@@ -74,14 +77,17 @@ public record Recovery(
         return known.segments();
     }
 
-    /** If no slot were ever idle; 0: not known. */
+    /** Returns the lower estimate of the time left, which assumes that no slot is ever idle; 0 if unknown. */
     long leastMs() {
         return slots == 0 || missing() == 0
                 ? 0
                 : Math.ceilDiv(sum(RecoveryRow::slotsNeeded) * steering.repositionMs(), slots);
     }
 
-    /** The last ones may begin only when the others end. */
+    /**
+     * Returns the upper estimate of the time left; 0 if unknown. It adds the time of one copy, because the last copies
+     * may start only when the others end.
+     */
     long mostMs() {
         return leastMs() == 0 ? 0 : Math.round(WORST * leastMs()) + steering.repositionMs();
     }
@@ -157,7 +163,7 @@ public record Recovery(
         return obstacles.stream().mapToLong(ObstacleRow::unrecoverable).sum();
     }
 
-    /** Silent extent managers that hold something up: others, or their own segments. */
+    /** Returns the unresponsive extent managers that delay the rebuild of their own or others' segments. */
     private List<ObstacleRow> silent() {
         return obstacles.stream()
                 .filter(row -> known.silent().stream().anyMatch(em -> em.em() == row.em()))

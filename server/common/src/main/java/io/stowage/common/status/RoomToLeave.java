@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Whether the chunks that stay can take what others hold. By sums, for servers below level 3 of the rules, which cannot be asked. */
+/**
+ * Estimates from totals whether the remaining chunks have space for the data of drained chunks. It is for servers below
+ * feature level 3, which have no drain query.
+ */
 final class RoomToLeave {
     private static final long WHOLE_PPM = 1_000_000;
 
@@ -30,7 +33,7 @@ final class RoomToLeave {
 
     private record PoolTier(int pool, Tier tier) {}
 
-    /** What is lacking, and what helps. */
+    /** Describes the first shortfall of space, with a remedy; empty if there is none. */
     Optional<String> lack() {
         return space.stream()
                 .filter(row -> leaving.contains(row.chunk()) && (row.segments() > 0 || row.allocated() > 0))
@@ -58,7 +61,7 @@ final class RoomToLeave {
                         + Text.bytes(heldBytes - limitBytes));
     }
 
-    /** How full a copy may make a chunk: a rebuild may use more of it than a move. */
+    /** Returns the fill limit for destination chunks, which is higher for rebuilds than for moves. */
     private long limitPpm(final List<SpaceRow> rows) {
         final List<SpaceRow> moved = rows.stream()
                 .filter(row ->

@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of listings as programs get them: the names are the schema's, sizes are bytes, times milliseconds since 1970. */
+/**
+ * Converts listing rows to JSON objects. Field names follow the schema; sizes are bytes, and times are epoch
+ * milliseconds.
+ */
 public final class Rows {
     private Rows() {}
 
@@ -123,7 +126,6 @@ public final class Rows {
                 "maintenanceUntil", n.maintenanceUntilMs());
     }
 
-    /** A chunk. */
     public static Map<String, @Nullable Object> chunk(final ChunkRow c) {
         return Json.object(
                 "chunk", c.chunk(),
@@ -143,7 +145,7 @@ public final class Rows {
                 "capabilities", c.capabilities());
     }
 
-    /** With what its silence is put down to, where it is silent. */
+    /** Converts a chunk. For an unresponsive one, adds when it will become LOST and why that is delayed, if it is. */
     public static Map<String, @Nullable Object> chunk(final ChunkRow c, final @Nullable SilentChunk silent) {
         final Map<String, @Nullable Object> row = chunk(c);
         if (silent != null) {
@@ -196,7 +198,7 @@ public final class Rows {
                 "versions", e.versions());
     }
 
-    /** Open reservations of one space version. */
+    /** Converts the open reservations of one space version. */
     public static Map<String, @Nullable Object> reservation(final ReservationRow r) {
         return Json.object(
                 "version", r.version(),

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What the data survives, for programs. */
+/** Renders as JSON which failures the data survives. */
 public final class SafetyJson {
     private SafetyJson() {}
 
-    /** The fields that {@code status} and {@code top} add. */
+    /** Returns the data safety fields for the JSON of {@code status} and {@code top}. */
     public static Map<String, @Nullable Object> of(final DataSafety safety) {
         final StopLock lock = safety.stopLock();
         return Json.object(
@@ -37,7 +37,10 @@ public final class SafetyJson {
         return pools.stream().map(SafetyJson::pool).toList();
     }
 
-    /** One tier of a pool. {@code survives} is null where nothing can be claimed; the counts are those of the current reports. */
+    /**
+     * Converts one tier of a pool. {@code survives} is null if it is unknown; the counts cover only current spread
+     * reports.
+     */
     public static Map<String, @Nullable Object> pool(final PoolSafety pool) {
         final SpreadRow row = pool.row();
         return Json.object(

@@ -37,7 +37,7 @@ public final class StatusPage {
     private static final int BAR_WIDTH = 30;
     private static final int WIDTH = 80;
 
-    /** Columns of the word that begins a line. */
+    /** The width of the label column. */
     private static final int HEAD = 10;
 
     private StatusPage() {}
@@ -83,7 +83,10 @@ public final class StatusPage {
                 .toList();
     }
 
-    /** Free room of no use, where it is worth a word: in the order of the headroom's rows. */
+    /**
+     * Describes the stranded free space for each row, in order; an empty string for a row that has none worth
+     * reporting.
+     */
     private static List<String> stranded(final BlockingQueries operator, final List<UsableRoomRow> usable) {
         final List<NodeRow> nodes =
                 usable.stream().allMatch(row -> row.strandedNode() == 0) ? List.of() : operator.nodes();
@@ -153,7 +156,7 @@ public final class StatusPage {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** User data first, raw bytes second. */
+    /** Adds the free space of each pool and tier, first as user data and then as raw bytes. */
     private static void addFreeSpace(
             final List<String> lines,
             final Observation seen,
@@ -176,7 +179,7 @@ public final class StatusPage {
         }
     }
 
-    /** Nothing for a cluster without a PERFORMANCE tier and without attached volumes. */
+    /** Adds the tiering and locality lines; none for a cluster without a PERFORMANCE tier or attached volumes. */
     private static void addTiers(final List<String> lines, final List<TierState> tiers) {
         for (final TierState tier : tiers) {
             if (tier.isTiered()) {
@@ -198,12 +201,12 @@ public final class StatusPage {
                         + SurvivalWords.statement(pool)));
     }
 
-    /** Names the tier of a pool where the cluster has several. */
+    /** Returns a prefix that names the pool and tier, or an empty string if the cluster has only one. */
     public static String label(final String pool, final Tier tier, final int count) {
         return count > 1 ? "pool " + pool + ", " + tier + ": " : "";
     }
 
-    /** Of what is amiss, only what there is. */
+    /** Summarises the chunk counts by state, omitting abnormal states that no chunk is in. */
     private static String chunks(final ClusterStatus s, final int maintained) {
         return Text.count(s.chunks()) + ": " + Text.count(s.healthy()) + " healthy, " + Text.count(s.eligible())
                 + " in service" + some(s.disconnected(), "disconnected") + some(s.lost(), "lost")
@@ -215,7 +218,10 @@ public final class StatusPage {
         return count > 0 ? ", " + Text.count(count) + ' ' + state : "";
     }
 
-    /** Whoever holds a level back runs an older program, or was told to hold it. */
+    /**
+     * Describes the feature level, and what keeps it from rising: a member with an older version, or
+     * {@code upgrade.level = hold}.
+     */
     private static String rules(final RulesStatus rules) {
         final String level = "level " + rules.level();
         if (rules.level() >= rules.newestLevel()) {
@@ -234,7 +240,7 @@ public final class StatusPage {
         return level + "; this version supports level " + rules.newestLevel() + ", " + held;
     }
 
-    /** The level, and each problem in a line of its own; 'health' tells the rest. */
+    /** Adds the overall severity and one line for each problem. Details are left to {@code stowage health}. */
     static void addHealth(final List<String> lines, final Diagnosis diagnosis) {
         lines.add("health    " + diagnosis.level()
                 + (diagnosis.findings().isEmpty() ? "" : "; 'stowage health' shows details and next steps"));

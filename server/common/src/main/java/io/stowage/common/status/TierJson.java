@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The fill, modes and locality of tiers, for programs. What the extent managers count is null unless all their reports are current. */
+/**
+ * Renders the fill, modes and locality of tiers as JSON. Counts from extent managers are null unless all their reports
+ * are current.
+ */
 public final class TierJson {
     private TierJson() {}
 

@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What some chunks have and hold together.
+ * The total capacity, allocated bytes and states of a group of chunks.
  *
- * @param capacityBytes    of the capacity tier.
- * @param performanceBytes of the performance tier.
- * @param states           chunks by each word of their states.
+ * @param capacityBytes the size of the CAPACITY tier.
+ * @param performanceBytes the size of the PERFORMANCE tier.
+ * @param states the number of chunks in each state; a chunk may be in several.
  */
 public record Usage(
         int chunks,
@@ -44,7 +44,10 @@ public record Usage(
         return chunks.stream().collect(Collectors.toMap(key, Usage::of, Usage::plus));
     }
 
-    /** As in {@code DISCONNECTED REMOVING}. */
+    /**
+     * Formats a chunk's health, followed by any abnormal administrative state and isolation, as in
+     * {@code DISCONNECTED REMOVING}.
+     */
     public static String state(final ChunkRow chunk) {
         return chunk.health()
                 + (chunk.adminState() == AdminState.IN_USE
@@ -67,7 +70,7 @@ public record Usage(
                 all);
     }
 
-    /** For programs. */
+    /** Adds the size and allocated bytes of both tiers to a JSON object. */
     public void addSpace(final Map<String, @Nullable Object> json) {
         json.put("capacityBytes", capacityBytes);
         json.put("capacityAllocated", capacityAllocated);
@@ -75,7 +78,10 @@ public record Usage(
         json.put("performanceAllocated", performanceAllocated);
     }
 
-    /** As in {@code HEALTHY} or {@code 2 LOST, 1 REMOVING}: what is not as it should be, where anything is. */
+    /**
+     * Summarises the group's abnormal states, as in {@code 2 LOST, 1 REMOVING}, or returns {@code HEALTHY} if there are
+     * none.
+     */
     public String state() {
         final String unwell = states.entrySet().stream()
                 .filter(each -> !each.getKey().equals(WELL))

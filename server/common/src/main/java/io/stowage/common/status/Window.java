@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hours in which balance may run.
+ * The time window in which balance may run.
  *
- * @param endMinute     equal to the start: 24 hours.
- * @param days          on which it opens, a bit each from Monday as the lowest; 0: all.
- * @param offsetMinutes ahead of UTC.
+ * @param endMinute the minute of the day at which it closes; if equal to the start, the window lasts 24 hours.
+ * @param days the days on which it opens, as a bit mask with Monday lowest; 0 for all days.
+ * @param offsetMinutes the offset from UTC.
  */
 public record Window(int startMinute, int endMinute, int days, int offsetMinutes) {
     public static final Window ALWAYS = new Window(0, 0, 0, 0);
@@ -35,7 +35,7 @@ public record Window(int startMinute, int endMinute, int days, int offsetMinutes
         return startMinute == endMinute && days == 0;
     }
 
-    /** With the offset that a time zone has at a moment. */
+    /** Returns a copy with the UTC offset that the time zone has at the given instant. */
     public Window in(final ZoneId zone, final Instant now) {
         return isAlways()
                 ? ALWAYS
@@ -43,7 +43,7 @@ public record Window(int startMinute, int endMinute, int days, int offsetMinutes
                         startMinute, endMinute, days, minutes(zone.getRules().getOffset(now)));
     }
 
-    /** As in {@code Sat,Sun 22:00-06:00 UTC+01:00}, which {@code TypedWindow} reads back. */
+    /** Formats the window, as in {@code Sat,Sun 22:00-06:00 UTC+01:00}. {@code TypedWindow} parses this format. */
     public String text() {
         if (isAlways()) {
             return "always";
@@ -51,7 +51,7 @@ public record Window(int startMinute, int endMinute, int days, int offsetMinutes
         return (days == 0 ? "" : String.join(",", dayNames()) + ' ') + hours(0) + ' ' + offset(offsetMinutes);
     }
 
-    /** What the next change of the clocks in a time zone means; empty where there is none. */
+    /** Returns a warning about how the zone's next daylight saving change shifts the window; empty if it does not. */
     public String summerTime(final ZoneId zone, final Instant now) {
         final ZoneOffsetTransition change = zone.getRules().nextTransition(now);
         if (change == null || isAlways()) {

@@ -1,6 +1,9 @@
 package io.stowage.common.text;
 
-/** Terminal columns that text occupies: two for East Asian wide characters and emoji, none for combining marks, one for all others. */
+/**
+ * Computes the terminal columns that text occupies: two for East Asian wide characters and emoji, none for combining
+ * marks, one for all others.
+ */
 public final class DisplayWidth {
     /** First and last code point of the Unicode blocks whose East Asian width is wide or fullwidth. */
     private static final int[][] WIDE = {
@@ -22,12 +25,12 @@ public final class DisplayWidth {
 
     private DisplayWidth() {}
 
-    /** Of one line. */
+    /** Returns the width of one line, in columns. */
     public static int of(final String text) {
         return text.codePoints().map(DisplayWidth::of).sum();
     }
 
-    /** The length, in chars, of the longest prefix that fits into so many columns. */
+    /** Returns the length, in chars, of the longest prefix that fits in the given number of columns. */
     public static int fitting(final String text, final int columns) {
         int end = 0;
         int used = 0;

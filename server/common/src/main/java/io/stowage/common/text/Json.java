@@ -11,15 +11,16 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * JSON for programs: maps and records in their order, readings without a value as {@code {"unavailable": reason}}, everything
- * else as its text. Lists of a page stand one element a line, so that listings can be compared and searched by line.
+ * Writes the tools' JSON output. Maps and records keep their order, an unavailable reading becomes {@code
+ * {"unavailable": reason}}, and unknown types become strings. A top-level list has one element per line, so that it
+ * works with diff and grep.
  */
 public final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
 
     private Json() {}
 
-    /** A JSON object in the order of its arguments. */
+    /** Builds an ordered JSON object from alternating names and values. */
     public static Map<String, @Nullable Object> object(final @Nullable Object... namesAndValues) {
         final Map<String, @Nullable Object> object = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -29,23 +30,23 @@ public final class Json {
     }
 
     /**
-     * A value on one line.
+     * Serialises a value on one line.
      *
-     * @param value map, record, iterable, number, text or null.
+     * @param value a map, record, iterable, number, string or null.
      */
     public static String line(final @Nullable Object value) {
         final StringWriter text = new StringWriter();
         try (JsonGenerator json = FACTORY.createGenerator(tools.jackson.core.ObjectWriteContext.empty(), text)) {
             write(json, value);
         }
-        // What is left of such characters stands within texts, where this is how JSON writes them.
+        // Remaining unprintable characters can only be inside strings, where these escapes are valid JSON.
         return Printable.of(text.toString());
     }
 
     /**
-     * A value for a page: a list has one element a line, anything else stands on one line.
+     * Serialises a list with one element per line, and any other value on one line.
      *
-     * @param value map, record, iterable, number, text or null.
+     * @param value a map, record, iterable, number, string or null.
      */
     public static String page(final @Nullable Object value) {
         if (!(value instanceof Iterable<?> elements)) {

@@ -1,16 +1,16 @@
 package io.stowage.common.text;
 
 /**
- * What a page can use of the place where it is shown.
+ * The capabilities of the terminal or file to which a page is written.
  *
- * @param hasColour whether colours are shown.
- * @param width     characters of a line, which tables should not exceed.
+ * @param hasColour whether ANSI colours may be used.
+ * @param width the line width in columns, which tables should not exceed.
  */
 public record Look(boolean hasColour, int width) {
-    /** For files and programs: no colours, and nothing is left out. */
+    /** The style for files and pipes: no colours and no width limit. */
     public static final Look PLAIN = new Look(false, Integer.MAX_VALUE);
 
-    /** The same with lines of any length. */
+    /** Returns a copy without a width limit. */
     public Look wide() {
         return new Look(hasColour, Integer.MAX_VALUE);
     }

@@ -4,13 +4,13 @@ import java.math.BigInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The order in which people expect names: {@code node10} after {@code node9}, whatever the case. */
+/** Sorts names in natural order, ignoring case: {@code node10} comes after {@code node9}. */
 public final class NaturalOrder {
     private static final Pattern PART = Pattern.compile("([0-9]+)|[^0-9]+");
 
     private NaturalOrder() {}
 
-    /** As a comparator does. */
+    /** Compares two names, treating runs of digits as numbers. */
     public static int compare(final String one, final String other) {
         final Matcher left = PART.matcher(one);
         final Matcher right = PART.matcher(other);

@@ -2,24 +2,20 @@ package io.stowage.common.text;
 
 import java.util.function.Function;
 
-/** What a command shows: the same for people and for programs. */
+/** The output of a command, available both as text and as JSON. */
 public interface Page {
-    /** For programs: map or list, for {@link Json#page}. */
+    /** Returns the JSON form: a map or list for {@link Json#page}. */
     Object json();
 
-    /**
-     * For people.
-     *
-     * @param look of the place where it is shown.
-     */
+    /** Returns the human-readable form, for the given colour support and width. */
     String text(Look look);
 
-    /** A page of one thing. */
+    /** Creates a page with fixed text. */
     static Page of(final Object json, final String text) {
         return of(json, look -> text);
     }
 
-    /** A page of one thing, with tables. */
+    /** Creates a page whose text depends on the output style, as tables do. */
     static Page of(final Object json, final Function<Look, String> text) {
         return new Page() {
             @Override

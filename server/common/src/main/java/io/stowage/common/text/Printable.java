@@ -3,8 +3,9 @@ package io.stowage.common.text;
 import java.util.Locale;
 
 /**
- * Text of users that stays text wherever it is shown: control characters, and marks that hide, join or turn what stands around them, are written as in
- * {@code \}{@code u001b}. On a terminal they would clear the screen, forge a line, or say something else than they are.
+ * Escapes untrusted text for safe display. Control characters, and invisible or bidirectional formatting marks, are
+ * written as in {@code \}{@code u001b}. On a terminal they could otherwise clear the screen, forge a line or disguise
+ * the text.
  */
 public final class Printable {
     private static final char ESCAPE = 27;
@@ -12,12 +13,12 @@ public final class Printable {
 
     private Printable() {}
 
-    /** A part of a line: without line ends and all that is not shown as it is. */
+    /** Escapes all unprintable characters, including line breaks. */
     public static String of(final String text) {
         return escaped(text, false, false);
     }
 
-    /** Lines that are made of such parts. */
+    /** Escapes multi-line text, but keeps line feeds, tabs and, if {@code hasColour}, ANSI colour codes. */
     public static String lines(final String lines, final boolean hasColour) {
         return escaped(lines, true, hasColour);
     }
@@ -67,7 +68,7 @@ public final class Printable {
         };
     }
 
-    /** As tables write it: ESC, a bracket, digits, m. */
+    /** Returns whether an ANSI colour code starts at this index: ESC, '[', digits, 'm'. */
     private static boolean isColour(final String text, final int at) {
         if (text.charAt(at) != ESCAPE || at + 1 >= text.length() || text.charAt(at + 1) != '[') {
             return false;

@@ -10,23 +10,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A figure as people write it, with a unit or without: the one reader for options, settings, configuration files and the environment.
- * It takes units in any case, with and without blanks, and whatever the commands print.
+ * Parses numbers with optional units, for all options, settings, configuration files and environment variables. It
+ * accepts units in any case, with or without a space, and every format that the commands print.
  */
 public enum Quantity {
     /** A whole number. */
     COUNT("", "a whole number"),
 
-    /** Bytes. {@code KiB} and {@code k} are 1024 of them, {@code kB} is 1000. */
+    /** A size in bytes. {@code KiB} and {@code k} mean 1024 bytes, and {@code kB} means 1000. */
     SIZE("b", "a size; write it like 256MiB or 1.5 TiB"),
 
     /** Parts per million. */
     SHARE("ppm", "a share; write it like 85%"),
 
-    /** Nanoseconds; a figure without a unit counts milliseconds. */
+    /** A duration in nanoseconds. A number without a unit means milliseconds. */
     TIME("ms", "a time; write it like 15s, 500ms or 5min");
 
-    /** A number, and what stands behind it up to the next one. An exponent is no unit. */
+    /** Matches a number, including any exponent, and the unit that follows it. */
     private static final Pattern PART =
             Pattern.compile("([-+]?[0-9.,']*[0-9](?:e[-+]?[0-9]{1,2})?)\\s*([^0-9.,'+\\s-]*)\\s*");
 
@@ -36,15 +36,20 @@ public enum Quantity {
     private static final Pattern DASHES = Pattern.compile("[\\p{Pd}\u2212]");
     private static final Pattern UNSEEN = Pattern.compile("\\p{Cf}");
 
-    /** Exponents and fractions, of which a simpler form would make digits. */
+    /**
+     * Matches superscripts and fraction characters, which Unicode normalisation would wrongly turn into plain digits.
+     */
     private static final Pattern RAISED = Pattern.compile("\\p{No}");
 
-    /** How many times smaller than usual a figure without a unit must be to be doubted, and how much nearer one with a unit. */
+    /**
+     * A value without a unit is suspicious if it is this many times smaller than the usual value. A unit is suggested
+     * if it brings the value {@code NEARER} times closer.
+     */
     private static final double DOUBTFUL = 50;
 
     private static final double NEARER = 5;
 
-    /** From here on nobody forgot a unit: bytes are written out by programs. */
+    /** A size of at least this many bytes is not suspected of a missing unit, because programs write sizes in bytes. */
     private static final long WRITTEN_OUT_BYTES = 4_096;
 
     private final String ownUnit;
@@ -56,18 +61,20 @@ public enum Quantity {
     }
 
     /**
-     * Reads a figure.
+     * Parses a value, and returns it in this quantity's base unit.
      *
-     * @throws IllegalArgumentException if it is none; the message is a clause that begins with 'it', and says how to write one.
+     * @throws IllegalArgumentException if the text is invalid; the message is a clause that starts with "it" and
+     *     explains the problem.
      */
     public long read(final String text) {
         return read(text, ownUnit);
     }
 
     /**
-     * Reads a figure.
+     * Parses a value, assuming {@code unit} if the text has none, and returns it in this quantity's base unit.
      *
-     * @throws IllegalArgumentException if it is none; the message is a clause that begins with 'it', and says how to write one.
+     * @throws IllegalArgumentException if the text is invalid; the message is a clause that starts with "it" and
+     *     explains the problem.
      */
     public long read(final String text, final String unit) {
         final String plain = plain(text);
@@ -75,7 +82,7 @@ public enum Quantity {
         BigDecimal sum = BigDecimal.ZERO;
         int end = 0;
         while (part.lookingAt()) {
-            // Behind '5 min' a figure without a unit could be anything.
+            // Only the first number gets the default unit: after '5 min', a number without a unit is ambiguous.
             final Long size = Units.size(this, part.group(2).isEmpty() && end == 0 ? unit : part.group(2));
             if (size == null || (end > 0 && (this != TIME || !Character.isDigit(plain.charAt(end))))) {
                 throw notOne();
@@ -109,7 +116,10 @@ public enum Quantity {
         }
     }
 
-    /** A comma or point stands before decimals or between thousands; what may be either is refused. */
+    /**
+     * Parses a number in which a comma or point may be a decimal or a thousands separator. An ambiguous comma, as in
+     * "1,500 GiB", is refused.
+     */
     private BigDecimal number(final String written, final long size) {
         final boolean isCounted = size <= sizeOf(ownUnit);
         final Matcher grouped = GROUPED.matcher(written);
@@ -132,7 +142,7 @@ public enum Quantity {
         }
     }
 
-    /** How a person writes one: as in {@code a share; write it like 85%}. */
+    /** Describes the expected format for error messages, as in {@code a share; write it like 85%}. */
     public String form() {
         return form;
     }
@@ -142,10 +152,10 @@ public enum Quantity {
     }
 
     /**
-     * What a person may have meant who wrote a figure without a unit that is far below the usual.
+     * Guesses the intended unit of a number that has none and is far below the usual value.
      *
-     * @param usual value, in the unit of the constant; 0: there is none.
-     * @return the figure with the likely unit, as in {@code 85 %}; empty where nothing is to be doubted.
+     * @param usual the usual value, in this quantity's base unit; 0 if there is none.
+     * @return the number with the likely unit, such as {@code 85 %}; empty if the text is plausible as it is.
      */
     public String likelier(final String text, final long usual) {
         final String plain = plain(text);
@@ -170,7 +180,10 @@ public enum Quantity {
         return Math.max(one / other, other / one);
     }
 
-    /** Full-width digits, typographic dashes and blanks that do not break, as a keyboard has them. */
+    /**
+     * Converts full-width digits, typographic dashes and non-breaking spaces to ASCII, removes invisible characters and
+     * quotes, and lower-cases the text.
+     */
     private static String plain(final String text) {
         final String simple = RAISED.matcher(text).find() ? text : Normalizer.normalize(text, Normalizer.Form.NFKC);
         final String seen =

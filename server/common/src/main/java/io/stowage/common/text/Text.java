@@ -4,18 +4,21 @@ import io.stowage.server.health.Figures;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The figures of findings, and those that only the command line writes or reads. */
+/** Formats and parses values for the command line. It extends the number formatting that health findings use. */
 public final class Text extends Figures {
     private static final char NO_BREAK = '\u00A0';
     private static final Pattern UNIT = Pattern.compile("(\\d) (B|[KMGTPE]iB|%)");
 
     private Text() {}
 
-    /** Breaks a line at spaces, the lines after the first under the first word behind the lead. A word that no line holds is cut. */
+    /**
+     * Wraps text at spaces. The first line starts with {@code lead}, and later lines are indented by its length. A word
+     * longer than a line is split.
+     */
     public static String wrap(final String lead, final String text, final int width) {
         final int room = width - lead.length();
         final StringBuilder lines = new StringBuilder(lead);
-        // A figure and its unit stay together.
+        // Keep a number and its unit on the same line.
         String rest = UNIT.matcher(text).replaceAll("$1" + NO_BREAK + "$2");
         while (DisplayWidth.of(rest) > room) {
             final int end = Math.max(DisplayWidth.fitting(rest, room), rest.offsetByCodePoints(0, 1));
@@ -27,11 +30,9 @@ public final class Text extends Figures {
     }
 
     /**
-     * A size that a person wrote.
+     * Parses a size such as {@code 256 MiB}, {@code 1g} or {@code 4096}, and returns it in bytes.
      *
-     * @param text as in {@code 256 MiB}, {@code 1g} or {@code 4096}.
-     * @return bytes.
-     * @throws ToolException if it is none.
+     * @throws ToolException if the text is not a size.
      */
     public static long bytes(final String text) {
         try {
@@ -42,22 +43,14 @@ public final class Text extends Figures {
     }
 
     /**
-     * How long ago something was.
-     *
-     * @param thenMs milliseconds since 1970; 0: never.
-     * @param nowMs  milliseconds since 1970.
-     * @return as in {@code 12 s ago}, or {@code never}.
+     * Formats the time since an event, as in {@code 12 s ago}. Both arguments are epoch milliseconds; a {@code thenMs}
+     * of 0 gives {@code never}.
      */
     public static String ago(final long thenMs, final long nowMs) {
         return thenMs == 0 ? "never" : duration(nowMs - thenMs) + " ago";
     }
 
-    /**
-     * A latency.
-     *
-     * @param ns nanoseconds.
-     * @return as in {@code 85 us} or {@code 1.2 ms}.
-     */
+    /** Formats a latency, as in {@code 85.0 us} or {@code 1.2 ms}. */
     public static String latency(final long ns) {
         if (ns < 1_000) {
             return ns + " ns";
@@ -70,12 +63,7 @@ public final class Text extends Figures {
                 : String.format(Locale.ROOT, "%.1f s", ns / 1e9);
     }
 
-    /**
-     * A bar that shows a share.
-     *
-     * @param whole may be 0.
-     * @return as in {@code [####......]}.
-     */
+    /** Draws {@code part / whole} as a bar, such as {@code [####......]}. The bar is empty if {@code whole} is 0. */
     public static String bar(final long part, final long whole, final int width) {
         final int filled = whole <= 0 ? 0 : (int) Math.clamp(Math.round((double) width * part / whole), 0L, width);
         return '[' + "#".repeat(filled) + ".".repeat(width - filled) + ']';

@@ -4,25 +4,28 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Takes from a value what is not meant: blanks of every kind, and quotes that no shell and no parser took away. */
+/**
+ * Cleans up values that a user typed or pasted, by removing surrounding whitespace and quotes that the shell or parser
+ * left.
+ */
 public final class Typed {
     private static final String AROUND = "[\\s\\p{Z}\\p{Cf}\\p{Pi}\\p{Pf}\u201E\"']+";
     private static final Pattern ENDS = Pattern.compile("^" + AROUND + "|" + AROUND + "$");
 
-    /** A path behind another one, with something else than a comma between them. */
+    /** Matches two paths that are separated by something other than a comma. */
     private static final Pattern TWO_PATHS = Pattern.compile("..+?[;:|\\s]\\s*/.*");
 
     private Typed() {}
 
-    /** A value without them. */
+    /** Returns the text without surrounding whitespace, invisible characters and quotes. */
     public static String value(final String text) {
         return ENDS.matcher(text).replaceAll("");
     }
 
     /**
-     * Splits a list of paths.
+     * Splits a comma-separated list of paths.
      *
-     * @throws IllegalArgumentException if it cannot be split as it is written; the message is a clause that begins with 'it'.
+     * @throws IllegalArgumentException if it uses another separator; the message is a clause that starts with "it".
      */
     public static List<String> list(final String text) {
         final List<String> elements = Stream.of(

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The units of each quantity, by every name that people give them, in small letters. */
+/** The units of each {@link Quantity}, by all their common names in lower case. */
 final class Units {
     private static final Map<String, Long> COUNTS = Map.of("", 1L);
     private static final Map<String, Long> SIZES = sizes();
@@ -15,7 +15,7 @@ final class Units {
 
     private Units() {}
 
-    /** How much one of them is, in the unit of the quantity; null for what is no unit of it. */
+    /** Returns a unit's size in the quantity's base unit, or null if the quantity has no such unit. */
     static @Nullable Long size(final Quantity quantity, final String name) {
         final Map<String, Long> units = switch (quantity) {
             case COUNT -> COUNTS;
@@ -26,7 +26,7 @@ final class Units {
         return units.get(name);
     }
 
-    /** Those that people mean who write none. */
+    /** Returns the units that a user may have intended when omitting one. */
     static List<String> usual(final Quantity quantity) {
         return switch (quantity) {
             case COUNT -> List.of();

@@ -1,4 +1,4 @@
-/** Sizes, times and JSON as people and programs read and type them. */
+/** Parsing and formatting of sizes, durations, terminal text and JSON. */
 @NullMarked
 package io.stowage.common.text;
 

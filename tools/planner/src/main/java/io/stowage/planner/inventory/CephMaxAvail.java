@@ -5,9 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Computes the MAX AVAIL of {@code ceph df}, before redundancy: CRUSH spreads new data by weight, so the first OSD to become full limits all. */
+/**
+ * Computes the MAX AVAIL of {@code ceph df} in raw bytes. CRUSH spreads new data by weight, so the first OSD to fill up
+ * limits the whole device class.
+ */
 final class CephMaxAvail {
-    /** Ceph's default; the files do not give it. */
+    /** Ceph's default full ratio. The input files do not contain the actual value. */
     private static final double FULL_RATIO = 0.95;
 
     private final Map<String, List<Osd>> osdsByClass = new HashMap<>();
@@ -18,7 +21,10 @@ final class CephMaxAvail {
         osdsByClass.computeIfAbsent(deviceClass, first -> new ArrayList<>()).add(new Osd(disk, weight));
     }
 
-    /** Raw bytes for each class in which an OSD reports its usage. As in Ceph, OSDs that are down or out still count in the total weight. */
+    /**
+     * Returns the available raw bytes of each device class in which an OSD reports its usage. As in Ceph, OSDs that are
+     * down or out still count in the total weight.
+     */
     Map<String, Long> byClass() {
         final Map<String, Long> bytes = new HashMap<>();
         osdsByClass.forEach((deviceClass, osds) -> {

@@ -24,10 +24,10 @@ final class CephReader implements SystemReader {
     private static final long TIB = 1L << 40;
     private static final int MAX_DEPTH = 64;
 
-    /** Of a size or a total: Ceph collects them at slightly different times. */
+    /** The relative error allowed in a size or total, because Ceph collects the figures at slightly different times. */
     private static final double TOLERANCE = 0.001;
 
-    /** Weights within this share of the sizes are taken as TiB. */
+    /** CRUSH weights are interpreted as TiB if they match the OSD sizes within this relative error. */
     private static final double WEIGHT_TOLERANCE = 0.05;
 
     private static final Pattern HEALTH = Pattern.compile("\\bHEALTH_(WARN|ERR)\\b");
@@ -101,7 +101,10 @@ final class CephReader implements SystemReader {
         }
     }
 
-    /** Not all versions count the OSDs that are out or stray in the summary. */
+    /**
+     * Warns if a total in the JSON summary does not match the sum over the OSDs. Out and stray OSDs are optional in the
+     * sum, because only some Ceph versions count them.
+     */
     private static void checkTotal(
             final InventoryFile file,
             final JsonNode document,
@@ -127,7 +130,10 @@ final class CephReader implements SystemReader {
                 osds.values().stream().reduce(Range.ZERO, Range::plus));
     }
 
-    /** What a weight of 1.0 stands for on the OSDs that report a size: 1 TiB, unless the weights were set by hand. */
+    /**
+     * Returns the bytes that a CRUSH weight of 1.0 represents, derived from the OSDs that report a size: 1 TiB, unless
+     * the weights were set manually.
+     */
     private static double bytesPerWeight(final Collection<ObjectNode> items) {
         double bytes = 0;
         double weights = 0;
@@ -183,7 +189,10 @@ final class CephReader implements SystemReader {
         return List.of(roots.get(names.indexOf(told)));
     }
 
-    /** The bucket type that stands for a level: the one that was told, or the first of the usual ones that divides the cluster. */
+    /**
+     * Returns the CRUSH bucket type to use as rack or zone: the one that the user specified, or else the first of the
+     * usual types that has more than one bucket.
+     */
     private static String type(
             final Set<String> types,
             final String level,
@@ -293,7 +302,10 @@ final class CephReader implements SystemReader {
         }
     }
 
-    /** Objects and their omap are what backfill copies. Old versions do not tell them from the rest. */
+    /**
+     * Returns an OSD's used bytes other than objects and omap, which are all that backfill copies. Returns 0 for old
+     * Ceph versions, which do not report them separately.
+     */
     private static long metadataBytes(final JsonNode osd, final long used) {
         final long data = Fields.scaled(osd, KIB, "kb_used_data");
         if (data == Disk.UNKNOWN || Fields.scaled(osd, KIB, "kb_used_meta") <= 0) {
@@ -302,7 +314,10 @@ final class CephReader implements SystemReader {
         return Math.max(0, used - data - Math.max(0, Fields.scaled(osd, KIB, "kb_used_omap")));
     }
 
-    /** Ceph tells a size of 0 for an OSD that is out or down; old versions tell no status beside it. */
+    /**
+     * Derives an OSD's state. Ceph reports a size of 0 for an OSD that is out or down, and old versions report no
+     * status.
+     */
     private static Disk.State state(final JsonNode osd, final long measured, final long used, final long weight) {
         final String status = Fields.text(osd, "status");
         final boolean isDown = status.equals("down") || status.equals("destroyed");

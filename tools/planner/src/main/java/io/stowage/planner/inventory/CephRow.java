@@ -12,9 +12,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A row of one of Ceph's text tables. It is read word by word, because pasting often destroys the alignment.
+ * A row of one of Ceph's text tables. It is parsed word by word, because pasting often destroys the alignment.
  *
- * @param cells  by heading.
+ * @param cells the cell texts, keyed by column heading.
  * @param indent the distance from the end of the ID to the type or name; -1 if the row has lost its alignment.
  */
 record CephRow(int id, Map<String, String> cells, int indent) {
@@ -35,7 +35,7 @@ record CephRow(int id, Map<String, String> cells, int indent) {
     private static final Pattern FIGURE = Pattern.compile(NUMBER + "|-|-?(?i:nan|inf)");
     private static final Pattern STATUS = Pattern.compile("(?i)up|down|destroyed|DNE");
 
-    /** Null if the line does not have the cells that the headings announce. */
+    /** Parses a line, or returns null if its cells do not match the headings. */
     static @Nullable CephRow of(final List<String> headings, final String line) {
         final List<String> words = new ArrayList<>();
         final List<Integer> starts = new ArrayList<>();
@@ -92,7 +92,7 @@ record CephRow(int id, Map<String, String> cells, int indent) {
         };
     }
 
-    /** The sizes of a {@code TOTAL} line, which has no other cells before them. */
+    /** Parses the sizes on a {@code TOTAL} line, which has no other cells before them. */
     static List<Range> sizes(final String line) {
         return WORD.matcher(line)
                 .results()
@@ -102,7 +102,10 @@ record CephRow(int id, Map<String, String> cells, int indent) {
                 .toList();
     }
 
-    /** All units are binary. Versions that write {@code 1862G} round down. */
+    /**
+     * Returns the range of byte counts that a rounded size may represent. All units are binary. Ceph versions that
+     * print {@code 1862G} round down.
+     */
     private static Range range(final Matcher size) {
         final double unit = size.group(3).isEmpty()
                 ? 1
@@ -116,7 +119,7 @@ record CephRow(int id, Map<String, String> cells, int indent) {
                 : Range.around(value, step / 2);
     }
 
-    /** Zero if the table has no such column. */
+    /** Returns the byte range of a size column, or zero if the table has no such column. */
     Range size(final String heading) {
         final Matcher size = SIZE.matcher(text(heading));
         return size.matches() ? range(size) : Range.ZERO;
@@ -126,12 +129,12 @@ record CephRow(int id, Map<String, String> cells, int indent) {
         return cells.getOrDefault(heading, "");
     }
 
-    /** -1 if the cell has no number. */
+    /** Returns a cell's numeric value, or -1 if it is not a number. */
     double number(final String heading) {
         return DECIMAL.matcher(text(heading)).matches() ? Double.parseDouble(text(heading)) : -1;
     }
 
-    /** The entry that {@code -f json} would have, without its children. */
+    /** Returns the equivalent entry of Ceph's {@code -f json} output, without its children. */
     ObjectNode json() {
         final ObjectNode item = JsonNodeFactory.instance.objectNode().put("id", id);
         if (id < 0) {
@@ -153,7 +156,10 @@ record CephRow(int id, Map<String, String> cells, int indent) {
         return item;
     }
 
-    /** SIZE and USE may have only two digits. WEIGHT and %USE have more, and count where they agree with them. */
+    /**
+     * Adds the OSD's sizes to its JSON entry. SIZE and USE may have only two significant digits, so they are refined
+     * with the more precise WEIGHT and %USE where those are consistent with them.
+     */
     private void putSizes(final ObjectNode item) {
         final double size = sizeBytes();
         final Range use = size("USE");

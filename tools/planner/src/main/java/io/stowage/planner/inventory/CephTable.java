@@ -17,7 +17,7 @@ final class CephTable {
     private static final Pattern ROW = Pattern.compile("\\s*+-?\\d{1,9}\\s++(\\S++\\s++)?\\d[\\d.e-]*+(\\s.*)?");
     private static final Pattern OSD_ROW = Pattern.compile("\\s*+(\\d{1,9})\\s.*\\sosd\\.\\1(\\s.*)?");
 
-    /** What distinguishes a damaged row from the output of another command. */
+    /** Matches text that identifies a line as a damaged table row, rather than the output of another command. */
     private static final Pattern ROW_SIGN = Pattern.compile("^\\s*+-|\\d\\.\\d{5}|osd\\.");
 
     private static final Pattern PROMPT = Pattern.compile("\\s*+(\\S++ ){0,3}\\S*[$#]( .*)?");
@@ -46,7 +46,7 @@ final class CephTable {
                                 && ROW.matcher(line.text()).matches()));
     }
 
-    /** The entries of all tables in a file. Warns where a table does not add up. */
+    /** Returns the entries of all tables in a file, and warns if a table's totals do not add up. */
     static List<ObjectNode> read(final InventoryFile file, final Findings findings) {
         final List<CephTable> tables = new ArrayList<>();
         CephTable open = null;
@@ -135,7 +135,10 @@ final class CephTable {
             this.item = item;
         }
 
-        /** Old versions print four digits of a weight. */
+        /**
+         * Returns whether the children read so far weigh less than the bucket. The tolerance allows for old versions,
+         * which print only four digits of a weight.
+         */
         boolean lacksChildren() {
             return childWeight < row.number("WEIGHT") * 0.999 - 0.0001 * (childCount + 1);
         }
@@ -174,7 +177,11 @@ final class CephTable {
         return items;
     }
 
-    /** Without indentation, a bucket ends at the next one of its type or of a type above it, or once its weight is accounted for. */
+    /**
+     * Returns whether the innermost open bucket ends before {@code next}, in a table that has lost its indentation. It
+     * ends at a bucket of its own or an ancestor's type, or at any bucket with a weight once its own weight is
+     * accounted for.
+     */
     private static boolean ends(final Deque<Bucket> path, final CephRow next) {
         final String type = next.text(CephRow.TYPE);
         final Bucket last = path.getLast();

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a column of a table may hold, and its headings in English, German, French and Spanish. */
+/** The kinds of column in an inventory table, with their recognised headings in English, German, French and Spanish. */
 enum CsvColumn {
     NODE(
             "node|nodename|host|hostname|server|servername|machine|knoten|rechner|serveur|noeud|hote|servidor|nodo",
@@ -25,7 +25,7 @@ enum CsvColumn {
     TOTAL_SIZE(
             "total|total(size|capacity)|rawcapacity|gesamt|gesamt(grosse|kapazitat)|capacitetotale|capacidadtotal",
             "(total|raw|totalraw)(disk|drive)?(space|storage|size|capacity)|(disk|drive)?(space|storage|size|capacity)total|raw|espacetotal|espaciototal|gesamtspeicher(platz)?"),
-    /** Of one disk or of all in the row: the heading does not say. */
+    /** A size whose heading does not say whether it applies to one disk or to all disks of the row. */
     SIZE("size|capacity|grosse|kapazitat|taille|capacite|tamano|capacidad", "space|diskspace|storage|speicher(platz)?"),
     USED(
             "used|use|usage|usedspace|usedcapacity|utili[sz]ation|fill|full|belegt|belegung|genutzt|auslastung|utilise|utilisation|usado|uso",
@@ -35,10 +35,12 @@ enum CsvColumn {
             "(disk|drive|space|storage|size|capacity|total|percent|pct)+(free|available|remaining|left)|(free|available|avail|remaining)(disk|space|storage|size|capacity|percent|pct)+|remaining|unused|espacelibre|espaciolibre|freierspeicher(platz)?"),
     CLASS("class|deviceclass|disktype|drivetype|type|tier|media|klasse|typ|classe|clase|tipo"),
     STATE("state|status|zustand|etat|estado"),
-    /** Free text; only words that mean a failure count. */
+    /** Free text, of which only words that indicate a failure are used. */
     HEALTH("health|healthstatus|smart|smartstatus|condition");
 
-    /** At the end of a heading, as in {@code Size (TB)} or {@code used_gib}; a percent sign anywhere. */
+    /**
+     * Matches a unit at the end of a heading, as in {@code Size (TB)} or {@code used_gib}, or a percent sign anywhere.
+     */
     private static final Pattern UNIT = Pattern.compile(
             "(?i)%|(?:(?<=[^\\p{L}])in )?(?:(?<=[^\\p{L}])|(?-i:(?<=\\p{Ll})(?=[KMGTP]i?B)))([kmgtp]i?[bo]|bytes|percent)(?=[)\\] ]*$)");
 
@@ -54,7 +56,7 @@ enum CsvColumn {
         this.rareHeadings = Pattern.compile(rareHeadings);
     }
 
-    /** Null for a heading that is not known. */
+    /** Returns the column for a heading, or null if the heading is not recognised. */
     static @Nullable CsvColumn of(final String heading) {
         final String plain = plain(heading);
         return Stream.concat(
@@ -67,7 +69,7 @@ enum CsvColumn {
                 .orElse(null);
     }
 
-    /** Whether a heading counts only if the table has no usual one for this column. */
+    /** Returns whether a heading is only a fallback, used if the table has no common heading for this column. */
     boolean isRare(final String heading) {
         return !headings.matcher(plain(heading)).matches();
     }
@@ -81,7 +83,7 @@ enum CsvColumn {
                 .replace("groesse", "grosse");
     }
 
-    /** The unit that a heading names; empty: none. */
+    /** Returns the unit in a heading, or an empty string if it has none. */
     static String unit(final String heading) {
         final Matcher unit = unitIn(heading);
         return !unit.find()
@@ -93,7 +95,7 @@ enum CsvColumn {
         return UNIT.matcher(Normalizer.normalize(heading, Normalizer.Form.NFKC));
     }
 
-    /** As {@code --column} names it. */
+    /** Returns the column's name in the {@code --column} option. */
     String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

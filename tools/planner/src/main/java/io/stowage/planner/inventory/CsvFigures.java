@@ -14,7 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the figures in the cells of one table. What may mean two things is settled by its other cells or an option, or refused. */
+/**
+ * Parses the numbers in the cells of one table. An ambiguous value is resolved from the table's other cells or from an
+ * option, and otherwise rejected.
+ */
 final class CsvFigures {
     private static final String FRACTION = "fraction";
     private static final long MILLION = 1_000_000;
@@ -63,7 +66,7 @@ final class CsvFigures {
         return FIGURE.matcher(Findings.key(header.cell(row, column)).replace('\u2019', '\''));
     }
 
-    /** Disks of a row: one where the table does not count them. */
+    /** Returns the number of disks that a row describes, or 1 if the table has no count column. */
     int diskCount(final CsvRow row) {
         if (!header.has(CsvColumn.DISKS)) {
             return 1;
@@ -79,7 +82,10 @@ final class CsvFigures {
         return read(row, header.size(), hints.unit(), "--unit TB or --unit TiB", 0);
     }
 
-    /** Used or free bytes of all disks of a row, which have that capacity. */
+    /**
+     * Returns the used or free bytes of all disks in a row, and rejects a value above their total
+     * {@code capacityBytes}.
+     */
     long part(final CsvRow row, final CsvColumn column, final long capacityBytes) {
         final long bytes = amount(row, column, capacityBytes);
         if (bytes > capacityBytes) {
@@ -91,12 +97,15 @@ final class CsvFigures {
         return bytes;
     }
 
-    /** The same without a limit. */
+    /**
+     * Returns the used or free bytes of all disks in a row, with no upper limit. A percentage refers to
+     * {@code capacityBytes}.
+     */
     long amount(final CsvRow row, final CsvColumn column, final long capacityBytes) {
         return read(row, column, hints.usedUnit(), "--used-unit %, fraction, TB or TiB", capacityBytes);
     }
 
-    /** Half a unit of the last digit of a cell, as a share of its value. */
+    /** Returns a cell's relative rounding error: half a unit of its last digit, divided by its value. */
     double roundingError(final CsvRow row, final CsvColumn column) {
         final String digits = header.cell(row, column).replaceAll("\\D", "");
         return digits.isEmpty() ? 0 : 0.5 / Math.max(1, Double.parseDouble(digits));
@@ -118,7 +127,7 @@ final class CsvFigures {
                             : "is not a size or a percentage; write it like 1.5 TiB or 61%");
         }
         final String own = figure.group(2);
-        // French has octets for bytes.
+        // French units use "o" (octets) for bytes.
         final String unit = Findings.key(
                         !own.isEmpty() ? own : told != null ? told : CsvColumn.unit(header.heading(column)))
                 .replaceFirst("^([kmgtp]i?)o$", "$1b");
@@ -151,7 +160,9 @@ final class CsvFigures {
         }
     }
 
-    /** A spreadsheet may save 61 % as 0.61. */
+    /**
+     * Rejects a percentage column whose values are all between 0 and 1, because a spreadsheet may save 61 % as 0.61.
+     */
     private void requirePercentages(final CsvRow row, final CsvColumn column) {
         if (percentages.add(column)
                 && numbers(column).allMatch(number -> number.matches("0?[.,]\\d+|[01]([.,]0+)?"))
@@ -168,7 +179,10 @@ final class CsvFigures {
         }
     }
 
-    /** A number that can be read in only one way: {@code 1,920} is not. */
+    /**
+     * Resolves whether the separator in a number such as {@code 1,920} marks decimals or thousands, and returns an
+     * unambiguous form. Throws if the table's decimal mark is unknown.
+     */
     private String number(final CsvRow row, final CsvColumn column, final String written) {
         final Matcher either = DECIMALS_OR_THOUSANDS.matcher(written);
         if (!either.matches()) {

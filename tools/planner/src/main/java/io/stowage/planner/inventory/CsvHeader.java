@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The row of headings of a table, below whatever titles it has.
+ * The header row of a table, which may follow title lines.
  *
- * @param indexes of the columns that are read.
+ * @param indexes the position of each column that is read.
  */
 record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
     private static final String SEPARATORS = ";\t,|\u2502";
@@ -25,7 +25,10 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
     private static final Pattern SIZE_CELL = Pattern.compile("(?i).*\\d\\s*([kmgtp]i?[bo]?|b|bytes)");
     private static final Pattern UNIT_ALONE = Pattern.compile("(?i)[(\\[]?(%|[kmgtp]i?[bo]|bytes)?[)\\]]?");
 
-    /** Finds it and the separator: the row with the most headings that are known, or else with the most cells. */
+    /**
+     * Finds the header row and the separator. The row with the most recognised headings wins, and ties go to the row
+     * with the most cells.
+     */
     static CsvHeader find(final InventoryFile file, final Hints hints) {
         final Map<CsvColumn, String> told = told(hints);
         final Comparator<CsvHeader> better = Comparator.comparingLong((CsvHeader each) -> each.row.cells().stream()
@@ -47,7 +50,7 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
         return header;
     }
 
-    /** Its row, joined with the next one if that holds nothing but units. */
+    /** Returns the header row, merged with the next row if that contains only units. */
     private CsvRow withUnits(final InventoryFile file) {
         return CsvRow.split(file, separator, ROWS_SEARCHED + 1).stream()
                 .filter(below -> below.line() > row.line())
@@ -104,7 +107,8 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
         candidates.forEach((column, all) -> chosen.put(
                 column,
                 all.size() == 1 ? all.getFirst() : choose(file, column, all, chosen.getOrDefault(CsvColumn.NODE, -1))));
-        // Beside a plain size, a rare heading for a total is more likely about the node than about the row.
+        // Next to a plain size column, a total with a fallback heading probably refers to the whole node rather than
+        // the row.
         final Integer total = chosen.get(CsvColumn.TOTAL_SIZE);
         final Integer size = chosen.get(CsvColumn.SIZE);
         if (total != null
@@ -117,7 +121,10 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
         return chosen;
     }
 
-    /** Of several columns for the same thing: the name that distinguishes the most disks, or a size rather than a share. Others are ambiguous. */
+    /**
+     * Chooses among several columns of the same kind. Prefers the disk name that distinguishes the most disks, a size
+     * over a percentage, and a common heading over a fallback. Throws if the choice remains ambiguous.
+     */
     private int choose(final InventoryFile file, final CsvColumn column, final List<Integer> all, final int node) {
         final List<CsvRow> rows = CsvRow.split(file, separator, ROWS_COMPARED).stream()
                 .filter(below -> below.line() > row.line())
@@ -185,7 +192,7 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
         }
     }
 
-    /** The column that sizes are read from: the one that leaves least open. */
+    /** Returns the least ambiguous size column that the table has. */
     CsvColumn size() {
         return has(CsvColumn.DISK_SIZE)
                 ? CsvColumn.DISK_SIZE
@@ -196,7 +203,7 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
         return indexes.containsKey(column);
     }
 
-    /** Empty where the table has no such column. */
+    /** Returns a row's cell in a column, or an empty string if the table has no such column. */
     String cell(final CsvRow of, final CsvColumn column) {
         return of.cell(indexes.getOrDefault(column, -1));
     }
@@ -205,7 +212,7 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
         return cell(row, column);
     }
 
-    /** Says how it was understood. */
+    /** Adds notes that list how each heading was interpreted and which were ignored. */
     void note(final Findings findings) {
         findings.note("Columns: "
                 + indexes.keySet().stream()

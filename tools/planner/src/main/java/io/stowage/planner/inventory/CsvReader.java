@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads a table that somebody keeps by hand: a row for each disk, or for the equal disks of a node. */
+/** Reads a manually maintained table with one row for each disk, or for each group of identical disks in a node. */
 final class CsvReader implements SystemReader {
-    /** Used and free space may miss the size by this share through rounding. */
+    /** The relative rounding error allowed between a disk's size and the sum of its used and free space. */
     private static final double ROUNDING = 0.01;
 
     private static final Pattern UNHEALTHY =
@@ -81,7 +81,7 @@ final class CsvReader implements SystemReader {
                 .toList();
     }
 
-    /** Not a repeated heading, a comment or a footnote. */
+    /** Returns whether a row holds data, as opposed to a repeated header, a comment or a footnote. */
     private static boolean hasFigures(
             final InventoryFile file, final CsvHeader header, final CsvRow row, final Findings findings) {
         if (row.isUnclosed()) {
@@ -108,7 +108,7 @@ final class CsvReader implements SystemReader {
         return true;
     }
 
-    /** Makes disks of the rows of one file. */
+    /** Converts the rows of one file to disks. */
     private static final class Sheet {
         private final CsvHeader header;
         private final CsvFigures figures;
@@ -126,7 +126,10 @@ final class CsvReader implements SystemReader {
             this.findings = findings;
         }
 
-        /** In a pivot table, a subtotal names the node of the rows below it. */
+        /**
+         * Skips a total row, but remembers the node of an unlabelled one: in a pivot table, a subtotal names the node
+         * of the rows below it.
+         */
         void skip(final CsvRow total) {
             if (!CsvSums.isLabelled(header, total)) {
                 nodeAbove = header.cell(total, CsvColumn.NODE);
@@ -169,8 +172,8 @@ final class CsvReader implements SystemReader {
                         name.isEmpty() ? place.node() : name + " on " + place.node());
             }
             final String node = Findings.key(place.node());
-            // Disks without names are known by their number among the equal ones, so that a second file does not double
-            // them.
+            // Unnamed disks are identified by their index among identical disks, so that a second file does not add
+            // them again.
             final String kind = node + '/' + deviceClass + '/' + size + '/';
             for (int i = 0; i < count; i++) {
                 final boolean isNamed = !name.isEmpty() && count == 1;
@@ -187,7 +190,10 @@ final class CsvReader implements SystemReader {
             }
         }
 
-        /** Cells that were merged are saved empty but for the first. Without a disk's name the row may as well be a sum. */
+        /**
+         * Returns a row's node. An empty cell inherits the node above, because merged cells are saved that way. This
+         * requires a disk name, as the row might otherwise be a total.
+         */
         private String node(final CsvRow row) {
             final String node = header.cell(row, CsvColumn.NODE);
             if (!node.isEmpty()) {

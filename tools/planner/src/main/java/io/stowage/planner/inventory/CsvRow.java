@@ -6,23 +6,23 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A row of a table as RFC 4180 has it, with any separator.
+ * A table row in RFC 4180 format, with any separator.
  *
- * @param line  on which it begins, from 1.
- * @param cells without quotes or Markdown, and without blanks around them.
+ * @param line the line on which the row begins, counted from 1.
+ * @param cells the cell texts, without quotes, Markdown or surrounding spaces.
  */
 record CsvRow(int line, List<String> cells) {
-    /** A longer cell is a remark, or of a file that is no table; its rest is dropped. */
+    /** Longer cells are truncated: they are remarks, or come from a file that is not a table. */
     private static final int MAX_CELL_LENGTH = 500;
 
-    /** Further cells of a row are dropped. */
+    /** The maximum number of cells in a row; further cells are dropped. */
     static final int MAX_CELLS = 1_000;
 
     private static final Pattern LINK = Pattern.compile("\\[([^\\[\\]]++)]\\([^()]*+\\)");
     private static final Pattern MARKUP = Pattern.compile("\\*\\*|`|</?(?:b|i|em|strong|code|br ?/?)>|\\\\(?=[_*.#-])");
     private static final Pattern EMPHASIS = Pattern.compile("(?<!\\S)(\\*|_{1,3}+)(\\S.*?)\\1(?!\\S)");
 
-    /** The first rows of a file that are not empty. */
+    /** Parses the first {@code maxRows} non-empty rows of a file. */
     static List<CsvRow> split(final InventoryFile file, final char separator, final int maxRows) {
         final String text = file.text() + '\n';
         final List<CsvRow> rows = new ArrayList<>();
@@ -74,12 +74,12 @@ record CsvRow(int line, List<String> cells) {
         return Typed.value(EMPHASIS.matcher(text).replaceAll("$2").strip());
     }
 
-    /** Whether a quote opens in it that never closes, so that it swallows the rest of the file. */
+    /** Returns whether the row has an unclosed quote, and so extends to the end of the file. */
     boolean isUnclosed() {
         return cells.isEmpty();
     }
 
-    /** Empty where the row is shorter, or the index below 0. */
+    /** Returns a cell, or an empty string if the index is out of range. */
     String cell(final int index) {
         return index >= 0 && index < cells.size() ? cells.get(index) : "";
     }

@@ -22,7 +22,7 @@ final class CsvSums {
     private static final Pattern STATISTIC_WORD = word(STATISTIC);
     private static final Pattern NAME_LIKE = Pattern.compile("(?i)max|min");
 
-    /** Not a count, as in {@code 2 disks}, and not a label. */
+    /** Matches a disk name, but not a count such as {@code 2 disks} or the label of a total. */
     private static final Pattern DISK_NAME = Pattern.compile("(?iu)(?!(?:" + TOTAL + "|all)\\b)[\\p{L}/].*");
 
     private static final Pattern PUNCTUATION = Pattern.compile("^[\\s:()\\p{Pd}]++|[\\s:()\\p{Pd}]++$");
@@ -30,7 +30,7 @@ final class CsvSums {
     private static final List<CsvColumn> NAMES =
             List.of(CsvColumn.RACK, CsvColumn.ZONE, CsvColumn.CLASS, CsvColumn.DISK);
 
-    /** Rows may be rounded for display, and summed up exactly. */
+    /** The relative error allowed in a total, because a spreadsheet may sum exact values but show rounded ones. */
     private static final double TOLERANCE = 0.01;
 
     private final InventoryFile file;
@@ -58,12 +58,15 @@ final class CsvSums {
         this.figures = figures;
     }
 
-    /** A whole word, so that a host may be called {@code total-1}. */
+    /**
+     * Returns a pattern that matches only whole words, so that a host named {@code total-1} is not mistaken for a
+     * total.
+     */
     private static Pattern word(final String words) {
         return Pattern.compile("(?iu)(?<![^\\s(])(?:" + words + ")(?![^\\s:)])");
     }
 
-    /** Whether a row is labelled as a total, an average or the like. */
+    /** Returns whether a row is labelled as a total, an average or a similar statistic. */
     static boolean isLabelled(final CsvHeader header, final CsvRow row) {
         return isTotal(header, row)
                 || labels(header, row)
@@ -75,7 +78,10 @@ final class CsvSums {
         return labels(header, row).anyMatch(cell -> TOTAL_WORD.matcher(cell).find());
     }
 
-    /** The cells that may hold a label. Where a row names its node, a longer text in another cell is a name, as is that of a node with a named disk. */
+    /**
+     * Returns the cells that may hold a label such as "Total". If the row has a node, another cell qualifies only if it
+     * consists of the label alone, and a node cell of several words only if the row names no disk.
+     */
     private static Stream<String> labels(final CsvHeader header, final CsvRow row) {
         final String node = header.cell(row, CsvColumn.NODE);
         final Stream<String> others = Stream.concat(
@@ -92,8 +98,8 @@ final class CsvSums {
     }
 
     /**
-     * Totals without a known label, as in a pivot table or in another language. Such a row names no disk, and has the size of the named disks of its
-     * node, of the node above it, or of all.
+     * Finds total rows without a recognised label, as in a pivot table or in another language. Such a row names no
+     * disk, and its size is the sum of the named disks of its node, of the node above it, or of the whole table.
      */
     Set<CsvRow> unlabelled(final List<CsvRow> rows, final Findings findings) {
         final Map<String, Sum> named = new HashMap<>();
@@ -134,7 +140,7 @@ final class CsvSums {
                         cell);
             }
         });
-        // Beside a single disk, an equal row is a second disk unless the table has subtotals.
+        // A row with the size of its node's only named disk is a second disk, unless the table has other subtotals.
         if (!found.isEmpty()) {
             found.addAll(besideOneDisk);
         }
@@ -145,7 +151,7 @@ final class CsvSums {
         return Math.abs(read(row, figures::size) - sum.sizeCellBytes) <= sum.sizeCellBytes * TOLERANCE;
     }
 
-    /** Counts a row of disks; rows and totals must come in the order of the file. */
+    /** Adds a row of disks to the sums. Rows and totals must be added in file order. */
     void add(final CsvRow row, final Place place, final long capacityBytes, final long usedBytes) {
         final double sizeCell = Math.max(0, read(row, figures::size));
         Stream.concat(
@@ -181,7 +187,7 @@ final class CsvSums {
                             .flatMap(sum -> Stream.of(sum.capacityBytes, sum.sizeCellBytes))
                             .toList(),
                     findings);
-            // A share of no capacity is 0, which is not checked.
+            // With a capacity of 0 a percentage evaluates to 0, and so is not checked.
             check(
                     total,
                     CsvColumn.USED,
@@ -191,7 +197,7 @@ final class CsvSums {
         }
     }
 
-    /** What a total may sum up, the most likely first. */
+    /** Returns the sums that a total row may refer to, the most likely first. */
     private List<Sum> scopes(final CsvRow total) {
         final List<Sum> scopes = new ArrayList<>();
         labels(header, total)
@@ -225,7 +231,10 @@ final class CsvSums {
         }
     }
 
-    /** -1 if the cell has no figure: a total need not fill every column, and the reader refuses other such rows later. */
+    /**
+     * Parses a cell, or returns -1 if it is not a number. A total need not fill every column, and the reader rejects
+     * other such rows later.
+     */
     private static double read(final CsvRow row, final ToLongFunction<CsvRow> figure) {
         try {
             return figure.applyAsLong(row);

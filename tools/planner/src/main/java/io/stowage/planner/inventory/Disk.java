@@ -1,12 +1,12 @@
 package io.stowage.planner.inventory;
 
 /**
- * A disk, or all disks of a node where the system does not list them one by one.
+ * A disk in an inventory, or all disks of a node if the source system does not list them individually.
  *
- * @param deviceClass as in {@code hdd}; disks of one class hold the same data. Empty: not told.
- * @param usedBytes   with all replicas; {@link #UNKNOWN}: not told.
- * @param isEstimated whether the capacity or the use is an estimate.
- * @param metadataBytes the part of the use that is the disk's own bookkeeping, which no move copies.
+ * @param deviceClass a class such as {@code hdd}, whose disks form one pool; empty if not reported.
+ * @param usedBytes the raw usage, including replicas; {@link #UNKNOWN} if not reported.
+ * @param isEstimated whether the capacity or the usage is an estimate.
+ * @param metadataBytes the part of the usage that is the disk's own metadata, which moves do not copy.
  */
 public record Disk(
         String name,
@@ -17,27 +17,27 @@ public record Disk(
         State state,
         boolean isEstimated,
         long metadataBytes) {
-    /** In place of bytes that nobody told. */
+    /** The value of a byte count that the inventory does not report. */
     public static final long UNKNOWN = -1;
 
-    /** The name of one that stands for all of its node. */
+    /** The name of an entry that represents all disks of its node. */
     static final String ALL_VOLUMES = "all volumes";
 
-    /** What a disk is good for. */
+    /** The service state of a disk. */
     public enum State {
-        /** It takes new data. */
+        /** The disk accepts new data. */
         UP,
-        /** Its node is away for a while, with its data. */
+        /** The disk's node is temporarily unavailable, and keeps its data. */
         MAINTENANCE,
-        /** It is being emptied. */
+        /** The disk is being emptied. */
         DRAINING,
-        /** It does not answer; what it holds is missing. */
+        /** The disk is unresponsive, and its data counts as missing. */
         DOWN,
-        /** It holds nothing, and gets nothing. */
+        /** The disk holds no data and receives none. */
         OUT
     }
 
-    /** Of a system that does not tell metadata from data. */
+    /** Creates a disk for a system that does not report metadata separately. */
     public Disk(
             final String name,
             final Place place,
@@ -49,7 +49,7 @@ public record Disk(
         this(name, place, deviceClass, capacityBytes, usedBytes, state, isEstimated, 0);
     }
 
-    /** What it holds without its metadata; 0 where the use is not told. */
+    /** Returns the used bytes without metadata, or 0 if the usage is unknown. */
     public long dataBytes() {
         return Math.max(0, usedBytes) - metadataBytes;
     }
@@ -62,7 +62,7 @@ public record Disk(
         return new Disk(name, place, deviceClass, capacity, used, state, true, metadata);
     }
 
-    /** As in {@code osd.4 on host-a}. */
+    /** Returns the display name, such as {@code osd.4 on host-a}. */
     public String title() {
         return name.equals(ALL_VOLUMES) ? place.node() : name + " on " + place.node();
     }

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the size and usage that the files omit, as most systems do for a disk that is down. The other disks of the class are the model, and the
- * estimate errs towards more data.
+ * Estimates the size and usage of disks for which the input omits them, as most systems do for a disk that is down.
+ * Estimates are based on the other disks of the same class, and err towards more data.
  */
 final class Estimates {
     private final Findings findings;
@@ -19,16 +19,18 @@ final class Estimates {
     private final @Nullable Long fillPpm;
     private final Model model;
 
-    /** The share of its estimate that each node keeps; 1 if it is not listed. */
+    /** The factor by which each node's estimated usage is reduced; 1 for a node without an entry. */
     private final Map<Place, Double> scales;
 
     /**
-     * @param largest       the disk that holds the most data.
-     * @param fill          of the fullest node; negative if no usage is known.
-     * @param mostNodeBytes the most data on one node.
+     * The figures of the measured disks on which estimates are based.
+     *
+     * @param largest the disk that holds the most data.
+     * @param fill the fill of the fullest node, from 0 to 1; negative if no usage is known.
+     * @param mostNodeBytes the highest usage of any node.
      */
     private record Model(Disk largest, double fill, long mostNodeBytes, double metadataShare) {
-        /** Null if no disk has a size. */
+        /** Derives the model from the given disks, or returns null if none has a size. */
         static @Nullable Model of(final List<Disk> disks) {
             final List<Disk> sized = disks.stream()
                     .filter(disk -> disk.capacityBytes() > 0 && disk.state() != Disk.State.OUT)
@@ -84,7 +86,10 @@ final class Estimates {
                         .collect(Collectors.toMap(Map.Entry::getKey, node -> scale(node.getValue())));
     }
 
-    /** The same disks, each with a size, and with a usage if any is known. At least one disk that is not out must have a size. */
+    /**
+     * Returns the disks with their missing sizes estimated, and their missing usage too if any usage is known. At least
+     * one disk that is not out must have a size.
+     */
     static List<Disk> complete(
             final List<Disk> disks, final Redundancy redundancy, final Hints hints, final Findings findings) {
         final Model ofAll = Objects.requireNonNull(Model.of(disks));
@@ -139,7 +144,9 @@ final class Estimates {
         return disk.estimated(capacity, used, Math.round(used * model.metadataShare));
     }
 
-    /** A disk that is down reports 0, whatever it held. */
+    /**
+     * Returns whether a disk's usage must be estimated. A disk that is down may report 0 regardless of what it held.
+     */
     private static boolean lacksUsage(final Disk disk) {
         return disk.usedBytes() == Disk.UNKNOWN
                 || disk.capacityBytes() <= 0

@@ -5,11 +5,14 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import tools.jackson.databind.JsonNode;
 
-/** Fields of JSON objects that versions of a system name differently: the first of some names that is there counts. */
+/**
+ * Reads JSON fields whose names differ between versions of a system. Each method takes alternative names and uses the
+ * first that is present.
+ */
 final class Fields {
     private Fields() {}
 
-    /** Empty where none is there. */
+    /** Returns the text of the first field that is present, or an empty string. */
     static String text(final JsonNode object, final String... names) {
         for (final String name : names) {
             if (object.hasNonNull(name) && object.get(name).isValueNode()) {
@@ -19,7 +22,10 @@ final class Fields {
         return "";
     }
 
-    /** A figure times its unit, rounded; {@link Disk#UNKNOWN} where none is there. */
+    /**
+     * Returns the first field that is present, multiplied by {@code unit} and rounded, or {@link Disk#UNKNOWN} if none
+     * is.
+     */
     static long scaled(final JsonNode object, final long unit, final String... names) {
         final String text = text(object, names);
         if (text.isEmpty()) {

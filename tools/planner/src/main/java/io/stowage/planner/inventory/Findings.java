@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers what a reader finds, and does what is the same for all systems: one spelling of a name, one place for a node, each disk once. */
+/**
+ * Builds an inventory from the disks and notes that a reader finds. It does the normalisation common to all systems:
+ * each name gets one spelling, each node one location, and each disk is counted once.
+ */
 final class Findings {
     private static final int NAMES_SHOWN = 5;
     private static final Pattern UNSEEN = Pattern.compile("[\\s\\p{Z}\\p{Cf}]");
@@ -43,14 +46,17 @@ final class Findings {
         this.hints = hints;
     }
 
-    /** A name without what people do not see or mind: blanks and case. */
+    /**
+     * Normalises a name for comparison, by removing whitespace and invisible characters and converting it to lower
+     * case.
+     */
     static String key(final String name) {
         return UNSEEN.matcher(Normalizer.normalize(name, Normalizer.Form.NFKC))
                 .replaceAll("")
                 .toLowerCase(Locale.ROOT);
     }
 
-    /** As in {@code a, b, c, d, e and 7 more}. */
+    /** Joins names, shortening a long list as in {@code a, b, c, d, e and 7 more}. */
     static String some(final Collection<String> names) {
         return names.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
                 + (names.size() > NAMES_SHOWN ? " and " + Text.count(names.size() - NAMES_SHOWN) + " more" : "");
@@ -60,12 +66,14 @@ final class Findings {
         notes.putIfAbsent(sentence, Set.of());
     }
 
-    /** The sentence is said once, with the names of all that it holds for. */
+    /**
+     * Adds a note about one item. Each sentence is printed once, followed by the names of the items that it applies to.
+     */
     void note(final String sentence, final String name) {
         notes.computeIfAbsent(sentence, first -> new LinkedHashSet<>()).add(name);
     }
 
-    /** A note that is shown next to the verdict. */
+    /** Adds a note that is shown next to the verdict. */
     void warn(final String sentence) {
         warnings.add(sentence);
         note(sentence);
@@ -88,9 +96,10 @@ final class Findings {
     }
 
     /**
-     * The size of a disk without the space that is neither used nor free: reserved, or taken by other files.
+     * Returns a disk's size without the space that is neither used nor free, because it is reserved or taken by other
+     * files.
      *
-     * @param tolerance the share of the size that may be a rounding error.
+     * @param tolerance the fraction of the size that may be a rounding error.
      */
     long usableBytes(final String name, final long size, final long used, final long free, final double tolerance) {
         if (used == Disk.UNKNOWN || free == Disk.UNKNOWN || size - used - free <= size * tolerance) {
@@ -116,7 +125,10 @@ final class Findings {
         redundancy = found;
     }
 
-    /** Adds a disk, unless one with that identity is there. One whose data has to be copied elsewhere counts even without a size. */
+    /**
+     * Adds a disk, unless one with the same identity was already added. A disk without a size is dropped if it is up or
+     * out; otherwise it is kept, because its data may have to be copied elsewhere.
+     */
     void add(final String identity, final Disk found) {
         if (found.capacityBytes() <= 0 && found.state() == Disk.State.OUT) {
             note("Out of service and without a size, so left out", found.title());
@@ -163,7 +175,10 @@ final class Findings {
         }
     }
 
-    /** One row may tell a node's rack, and the next leave it out; two must not disagree. */
+    /**
+     * Merges a node's location with what earlier rows gave. A row may omit the rack or zone, but conflicting values are
+     * an error.
+     */
     private Place settle(final Place told) {
         final Place place = new Place(
                 spelling("node", told.node()),
@@ -229,7 +244,10 @@ final class Findings {
                 maxAvailBytes);
     }
 
-    /** A disk that is down may have lost its class as well, and would otherwise be a pool of its own. */
+    /**
+     * Assigns the most common device class to disks that are down and report none. They would otherwise form a pool of
+     * their own.
+     */
     private List<Disk> withClasses(final List<Disk> all) {
         final Map<String, Long> running = all.stream()
                 .filter(disk -> disk.state() == Disk.State.UP)

@@ -16,7 +16,10 @@ final class HdfsReader implements SystemReader {
     private static final Pattern SIGN = Pattern.compile("(?im)^[ \\t]*+(DFS Used|Configured Capacity) ?: ");
     private static final Pattern SECTION = Pattern.compile("([a-z ]{1,40}) datanodes(?: ?\\((\\d{1,9})\\))?:");
 
-    /** Up to Hadoop 2.4. Hadoop 1 has no sections, and lists the dead datanodes last. */
+    /**
+     * Matches the datanode counts printed up to Hadoop 2.4. Hadoop 1 has no sections, and lists the dead datanodes
+     * last.
+     */
     private static final Pattern AVAILABLE =
             Pattern.compile("datanodes available: (\\d{1,9}) \\((\\d{1,9}) total, \\d+ dead\\)");
 
@@ -25,10 +28,10 @@ final class HdfsReader implements SystemReader {
             Pattern.compile("(under[ -]replicated blocks|low redundancy block(?:s| groups)|blocks with corrupt replicas"
                     + "|block groups with corrupt internal blocks): ([1-9]\\d{0,17})");
 
-    /** Of a total: the datanodes are queried a moment after it. */
+    /** The relative error allowed in a total, because HDFS queries the datanodes slightly later than the totals. */
     private static final double TOLERANCE = 0.005;
 
-    /** The size in the brackets is rounded, and its TB are TiB. */
+    /** Matches an exact byte count. The size in brackets is ignored: it is rounded, and its "TB" means TiB. */
     private static final Pattern BYTES = Pattern.compile("(\\d{1,18})\\s*\\(.*\\)");
 
     @Override
@@ -65,7 +68,7 @@ final class HdfsReader implements SystemReader {
         }
     }
 
-    /** Puts the lines above the first datanode into the totals. */
+    /** Parses the datanode blocks of a report, and puts the fields above the first datanode into {@code totals}. */
     private static List<Datanode> datanodes(
             final InventoryFile file, final Map<String, String> totals, final Findings findings) {
         final List<Datanode> datanodes = new ArrayList<>();
@@ -119,7 +122,10 @@ final class HdfsReader implements SystemReader {
         return Text.count(Long.parseLong(blocks.group(2))) + ' ' + blocks.group(1);
     }
 
-    /** Versions differ in how they count datanodes that are not in service. */
+    /**
+     * Warns if a total does not match the sum over the datanodes. Datanodes that are not in service are optional in the
+     * sum, because only some versions count them.
+     */
     private static void checkTotal(
             final InventoryFile file,
             final String label,

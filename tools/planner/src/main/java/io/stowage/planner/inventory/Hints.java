@@ -3,15 +3,16 @@ package io.stowage.planner.inventory;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the user says about an inventory where its files leave something open. Null: not given.
+/**
+ * User options that supply what an inventory's files omit or leave ambiguous. Null means "not given".
  *
- * @param fillPpm   usage of the disks for which the files give none, in parts per million.
- * @param isOnePool whether all classes of disks hold the same data.
- * @param rackFrom  the bucket type, property or heading that gives a node's rack.
- * @param root      of Ceph's CRUSH tree.
- * @param columns   headings of a table, by what their columns hold.
- * @param unit      of sizes in a table that have none.
- * @param usedUnit  of used or free space in a table that has none.
+ * @param fillPpm the usage of disks for which the files give none, in parts per million.
+ * @param isOnePool whether all device classes form a single pool.
+ * @param rackFrom the bucket type, property or heading that gives a node's rack.
+ * @param root the root of Ceph's CRUSH tree to read.
+ * @param columns table headings, keyed by the kind of column.
+ * @param unit the unit of table sizes that have none.
+ * @param usedUnit the unit of used or free space that has none.
  */
 public record Hints(
         @Nullable Redundancy redundancy,
@@ -24,7 +25,7 @@ public record Hints(
         @Nullable String unit,
         @Nullable String usedUnit,
         @Nullable DecimalMark decimal) {
-    /** For {@code --rack-from} and {@code --zone-from}: there is no such place. */
+    /** The value of {@code --rack-from} or {@code --zone-from} that ignores racks or zones. */
     static final String NONE = "none";
 
     /** The decimal separator of a table. */
@@ -33,7 +34,7 @@ public record Hints(
         COMMA
     }
 
-    /** No hints. */
+    /** Creates an instance with no option set. */
     public Hints() {
         this(null, null, false, null, null, null, Map.of(), null, null, null);
     }

@@ -5,9 +5,9 @@ import java.io.Reader;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Finds out which system wrote some files, and makes one inventory of them. */
+/** Detects which storage system produced a set of files, and reads them into one inventory. */
 public final class Inventories {
-    /** Tables come last: they are what is left. */
+    /** The readers in detection order. The CSV reader is last because it accepts any file without JSON. */
     private static final List<SystemReader> READERS = List.of(
             new CephReader(),
             new OzoneReader(),
@@ -19,9 +19,9 @@ public final class Inventories {
     private Inventories() {}
 
     /**
-     * Reads the files of one system, in any order. The path {@code -} stands for standard input.
+     * Reads the files of one system, in any order. The path {@code -} means standard input.
      *
-     * @throws ToolException if one cannot be understood, or in more than one way; the message names the option that settles it.
+     * @throws ToolException if a file is invalid or ambiguous; the message names the option that resolves an ambiguity.
      */
     public static Inventory read(final List<Path> paths, final Reader standardInput, final Hints hints) {
         final List<InventoryFile> files = InventoryFile.read(paths, standardInput);

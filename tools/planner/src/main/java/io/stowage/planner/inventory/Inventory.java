@@ -5,15 +5,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disks of a storage system, as its own tools list them.
+ * The disks of a storage system, as listed by its own tools.
  *
- * @param system     as in {@code Ceph}.
- * @param disks      each once, in the order of their nodes' names.
- * @param redundancy null: not known.
- * @param notes      sentences on what was estimated, assumed or left out.
- * @param warnings   those of the notes that can change a verdict.
- * @param hasMissingData whether the system reports data that cannot be read.
- * @param maxAvailBytes Ceph's MAX AVAIL before redundancy, by device class; empty for other systems.
+ * @param system the system's name, such as {@code Ceph}.
+ * @param disks the disks without duplicates, sorted by node name.
+ * @param redundancy the redundancy scheme, or null if unknown.
+ * @param notes sentences on what was estimated, assumed or omitted.
+ * @param warnings the subset of the notes that can affect the verdict.
+ * @param hasMissingData whether the system reports unreadable data.
+ * @param maxAvailBytes Ceph's MAX AVAIL in raw bytes, by device class; empty for other systems.
  */
 public record Inventory(
         String system,
@@ -23,10 +23,10 @@ public record Inventory(
         List<String> warnings,
         boolean hasMissingData,
         Map<String, Long> maxAvailBytes) {
-    /** Most disks of an inventory. An engine holds more, so that a plan can add some. */
+    /** The maximum number of disks in an inventory. It is below the engine's limit, so that a plan can add disks. */
     public static final int MAX_DISKS = 100_000;
 
-    /** Most bytes of all its disks together: 1 EiB. */
+    /** The maximum total capacity of an inventory: 1 EiB. */
     public static final long MAX_BYTES = 1L << 60;
 
     /** Copies the lists. */
@@ -37,22 +37,22 @@ public record Inventory(
         maxAvailBytes = Map.copyOf(maxAvailBytes);
     }
 
-    /** Of all disks, whatever their state. */
+    /** Returns the total capacity of all disks, regardless of their state. */
     public long capacityBytes() {
         return disks.stream().mapToLong(Disk::capacityBytes).sum();
     }
 
-    /** Of all disks whose use is known. */
+    /** Returns the total usage of the disks whose usage is known. */
     public long usedBytes() {
         return disks.stream().mapToLong(disk -> Math.max(0, disk.usedBytes())).sum();
     }
 
-    /** The nodes that have disks. */
+    /** Returns the nodes that have disks. */
     public List<Place> nodes() {
         return disks.stream().map(Disk::place).distinct().toList();
     }
 
-    /** Racks that have a name. The same name in two zones is two racks. */
+    /** Returns the number of named racks. Racks with the same name in different zones count separately. */
     public long rackCount() {
         return nodes().stream()
                 .filter(node -> !node.rack().isEmpty())
@@ -61,7 +61,7 @@ public record Inventory(
                 .count();
     }
 
-    /** Zones that have a name. */
+    /** Returns the number of named zones. */
     public long zoneCount() {
         return nodes().stream()
                 .map(Place::zone)

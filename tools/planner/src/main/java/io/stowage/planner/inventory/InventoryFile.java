@@ -28,22 +28,23 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A file as somebody saved it, perhaps from a terminal: with prompts, warnings and colours around what matters.
+ * The contents of one input file. It may have been copied from a terminal, so prompts, warnings and colour codes are
+ * tolerated.
  *
- * @param text with {@code \n} as the end of each line, and without colours.
- * @param json the documents that begin on a line of it; none if it is plain text.
+ * @param text the text with {@code \n} line endings and without colour codes.
+ * @param json the JSON documents that start at the beginning of a line; empty for plain text.
  */
 record InventoryFile(String name, String text, List<JsonNode> json) {
     private static final int MAX_MIB = 32;
     private static final int MAX_CHARACTERS = MAX_MIB << 20;
     private static final int MAX_LINES = 1_000_000;
 
-    /** Disks, and the buckets or nodes that hold them. */
+    /** The maximum number of entries in a file: disks, and the buckets or nodes that contain them. */
     private static final int MAX_ENTRIES = 3 * Inventory.MAX_DISKS;
 
     private static final int MAX_JSON_TOKENS = 5_000_000;
 
-    /** No system prints a longer line of text. */
+    /** Longer lines are skipped, because no supported system prints them in its text output. */
     private static final int MAX_LINE_LENGTH = 2_000;
 
     private static final Path STANDARD_INPUT = Path.of("-");
@@ -51,11 +52,14 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
     private static final Pattern PACKED = Pattern.compile("(?i).*\\.(xlsx?|ods|numbers|zip|gz)");
     private static final Pattern COLOUR = Pattern.compile("\u001B\\[[0-9;?]{0,20}[a-zA-Z]|\uFEFF");
 
-    /** Not every bracket: a prompt and a warning may begin with one too. */
+    /**
+     * Matches the start of a JSON document. A bracket alone is not enough, because prompts and warnings may start with
+     * one.
+     */
     private static final Pattern JSON_BEGIN =
             Pattern.compile("(?m)^[ \\t]*+(?:(?:\\[[\\[\\s]{0,200}+)?\\{\\s{0,200}+\"|\\[[\\[ ]*+\\][\\] ]*+$)");
 
-    /** Old versions of Ceph print these where they divide by zero. */
+    /** Matches the invalid JSON values that old versions of Ceph print after a division by zero. */
     private static final Pattern NOT_A_NUMBER = Pattern.compile("(\": ?)-?(?i:nan|inf|infinity)\\b");
 
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
@@ -129,7 +133,10 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
         }
     }
 
-    /** Counts as it reads, because a pipe has no length. */
+    /**
+     * Reads at most {@code limit} characters and throws if there are more. It counts while reading, because a pipe's
+     * length is unknown.
+     */
     private static String textOf(final String name, final Reader reader, final int limit) throws IOException {
         final List<String> parts = new ArrayList<>();
         final char[] part = new char[1 << 16];
@@ -201,7 +208,7 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
         }
     }
 
-    /** Its lines, except those that are blank or too long to be a row. */
+    /** Returns the lines, except those that are blank or too long to be a row. */
     Stream<Line> lines() {
         final AtomicInteger number = new AtomicInteger();
         return text.lines()
@@ -213,14 +220,14 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
         return () -> lines().iterator();
     }
 
-    /** Stops a reader before it has collected far more than a plan takes. */
+    /** Throws if {@code count} exceeds the entry limit, so that a reader stops early on oversized input. */
     void requireFewEntries(final int count) {
         if (count > MAX_ENTRIES) {
             throw fault("it has more rows than the " + Text.count(Inventory.MAX_DISKS) + " disks that a plan takes");
         }
     }
 
-    /** The objects of its JSON, out of however many lists around them. */
+    /** Returns the top-level JSON objects, unwrapped from any enclosing arrays. */
     List<JsonNode> objects() {
         return json.stream().flatMap(InventoryFile::unlisted).toList();
     }

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** Reads {@code linstor storage-pool list}, and the places of {@code linstor node list}, as tables or in the JSON layouts v0 and v1. */
+/**
+ * Reads {@code linstor storage-pool list}, and node locations from {@code linstor node list}, as tables or in the JSON
+ * layouts v0 and v1.
+ */
 final class LinstorReader implements SystemReader {
     static final String COMMAND = "linstor -m storage-pool list";
 
@@ -33,7 +36,7 @@ final class LinstorReader implements SystemReader {
         return entries(file).anyMatch(entry -> isPool(entry) || isNode(entry)) || LinstorTable.isIn(file);
     }
 
-    /** Layout v0 has its lists in an object. */
+    /** Returns the storage pools and nodes in a file's JSON. Layout v0 wraps their lists in an object. */
     private static Stream<JsonNode> entries(final InventoryFile file) {
         return file.objects().stream()
                 .flatMap(object -> object.has("stor_pools") || object.has("nodes")
@@ -117,7 +120,7 @@ final class LinstorReader implements SystemReader {
         return Findings.key(Fields.text(pool, "provider_kind", "driver")).contains("diskless");
     }
 
-    /** The two highest bits of a return code are set for an error. */
+    /** Returns whether a storage pool reports an error. LINSTOR's error codes have the two highest bits set. */
     private static boolean hasError(final JsonNode pool) {
         return Fields.text(pool, "state").equals("ERROR")
                 || pool.path("reports")
@@ -125,7 +128,10 @@ final class LinstorReader implements SystemReader {
                         .anyMatch(report -> report.path("ret_code").asLong(0) >> 62 == -1);
     }
 
-    /** Layout v0 has a number for the connection: 2 is online. */
+    /**
+     * Returns the disk state implied by a node's connection status and flags. Layout v0 encodes the status as a number,
+     * where 2 is online.
+     */
     private static Disk.State state(final JsonNode node) {
         if (!List.of("", "ONLINE", "CONNECTED", "1", "2").contains(Fields.text(node, "connection_status"))) {
             return Disk.State.DOWN;
@@ -133,7 +139,10 @@ final class LinstorReader implements SystemReader {
         return node.path("flags").toString().contains("EVACUATE") ? Disk.State.DRAINING : Disk.State.UP;
     }
 
-    /** Those that people set themselves: a map in layout v1, a list of keys and values in v0. */
+    /**
+     * Returns a node's user-defined ({@code Aux/}) properties. They are a map in layout v1, and a list of key-value
+     * pairs in v0.
+     */
     private static Map<String, String> properties(final JsonNode node) {
         final Map<String, String> all = new HashMap<>();
         final JsonNode props = node.path("props");
@@ -146,7 +155,7 @@ final class LinstorReader implements SystemReader {
         return all;
     }
 
-    /** The property that tells a level; empty: none does. */
+    /** Returns the name of the node property that gives the rack or zone, or an empty string if there is none. */
     private static String key(
             final Set<String> keys,
             final String level,

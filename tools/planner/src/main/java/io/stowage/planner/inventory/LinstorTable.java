@@ -35,7 +35,7 @@ final class LinstorTable {
         return headings.containsAll(List.of("Node", "NodeType", "State"));
     }
 
-    /** Empty if the line does not start with a bar. */
+    /** Splits a table line into cells. Returns an empty list if the line does not start with a vertical bar. */
     private static List<String> cells(final String line) {
         final List<String> parts =
                 Stream.of(BAR.split(line, -1)).map(String::strip).toList();
@@ -52,7 +52,7 @@ final class LinstorTable {
                 headings = cells;
                 isOpen = true;
             } else if (TOP_OR_BOTTOM.matcher(line.text()).matches()) {
-                // Some copies have a plain rule below the headings as well.
+                // A border with '=' separates the headings from the rows, and does not end the table.
                 if (!line.text().contains("=")) {
                     isOpen = false;
                 }
@@ -96,7 +96,7 @@ final class LinstorTable {
         final String state = row.getOrDefault("State", "").toUpperCase(Locale.ROOT);
         final ObjectNode entry = JsonNodeFactory.instance.objectNode();
         if (node.isEmpty()) {
-            // A cell with several lines continues.
+            // This line continues a multi-line cell of the previous row.
             if (!entries.isEmpty()) {
                 putProperties(entries.getLast(), row);
             }
@@ -118,7 +118,7 @@ final class LinstorTable {
         }
     }
 
-    /** From {@code --show-aux-props}, or from the columns of {@code --show-props}. */
+    /** Adds the node properties printed by {@code --show-aux-props} or {@code --show-props} to a JSON entry. */
     private static void putProperties(final ObjectNode node, final Map<String, String> row) {
         final ObjectNode properties = node.withObjectProperty("props");
         row.forEach((heading, cell) -> {

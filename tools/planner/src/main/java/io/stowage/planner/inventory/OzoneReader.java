@@ -63,7 +63,10 @@ final class OzoneReader implements SystemReader {
         datanodes.forEach((id, datanode) -> add(id, datanode, findings));
     }
 
-    /** Up to version 2.0 name and place stand in an object of their own. */
+    /**
+     * Returns a datanode with the fields of {@code datanodeDetails} copied to the top level. Up to version 2.0, Ozone
+     * nests the name and location there.
+     */
     private static ObjectNode flat(final JsonNode datanode) {
         final ObjectNode flat = ((ObjectNode) datanode).deepCopy();
         datanode.path("datanodeDetails")
@@ -101,7 +104,10 @@ final class OzoneReader implements SystemReader {
         findings.add(id, new Disk(Disk.ALL_VOLUMES, place, "", size, used, state(datanode), false));
     }
 
-    /** A datanode is expected to be dead only once it is in maintenance or decommissioned. */
+    /**
+     * Derives a datanode's state. A dead datanode counts as down unless it has fully entered maintenance or is
+     * decommissioned.
+     */
     private static Disk.State state(final JsonNode datanode) {
         final boolean isDown = isDown(datanode) || capacity(datanode) == 0;
         return switch (Fields.text(datanode, "opState", "persistedOpState")) {

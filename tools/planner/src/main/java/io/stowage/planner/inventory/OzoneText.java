@@ -19,7 +19,7 @@ final class OzoneText {
     private static final Pattern SIGN = Pattern.compile("(?i)(Ozone Used|SCM ?Used)\\s*+:.*");
     private static final Pattern BYTES = Pattern.compile("(-?)(\\d{1,18})\\s*+B?\\s*+(\\(.*)?");
 
-    /** JSON fields by label. */
+    /** Maps the labels of the text output to JSON field names. */
     private static final Map<String, String> TEXTS = Map.of(
             "ipaddress", "ipAddress",
             "hostname", "hostName",

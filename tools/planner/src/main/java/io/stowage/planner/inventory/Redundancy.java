@@ -13,16 +13,16 @@ import java.util.regex.Pattern;
  * @param segments     replicas, or k + m.
  */
 public record Redundancy(int dataSegments, int segments) {
-    /** What most systems do unless they are told otherwise. */
+    /** Three replicas, the default of most systems. */
     public static final Redundancy USUAL = new Redundancy(1, 3);
 
     private static final Pattern WRITTEN =
             Pattern.compile("(\\d{1,2})(?:\\s*\\+\\s*(\\d{1,2})|\\s*[xX]|\\s*replicas?)?");
 
     /**
-     * Reads {@code 3} or {@code 4+2}.
+     * Parses a replica count such as {@code 3}, or an erasure code such as {@code 4+2}.
      *
-     * @throws IllegalArgumentException if it is neither, saying how to write one.
+     * @throws IllegalArgumentException if the text is neither; the message explains the syntax.
      */
     public static Redundancy read(final String text) {
         final Matcher written = WRITTEN.matcher(Typed.value(text));
@@ -39,7 +39,7 @@ public record Redundancy(int dataSegments, int segments) {
                 + Limits.MAX_SEGMENTS_PER_EXTENT + " in all");
     }
 
-    /** How much of users' data so many bytes on disks hold. */
+    /** Converts raw bytes on disk to bytes of user data. */
     public long netBytes(final long rawBytes) {
         return rawBytes / segments * dataSegments;
     }

@@ -24,7 +24,8 @@ final class SeaweedCopies {
     private final Map<Long, BitSet> shards = new TreeMap<>();
 
     void addVolume(final String line, final String server) {
-        // Each digit counts further copies: in other data centres, racks and servers. Zero is not printed.
+        // The digits count additional copies in other data centres, racks and servers. A placement of zero is not
+        // printed.
         final Matcher placement = PLACEMENT.matcher(line);
         final int further = placement.find()
                 ? placement.group(1).chars().map(digit -> digit - '0').sum()
@@ -33,7 +34,7 @@ final class SeaweedCopies {
         servers.computeIfAbsent(id(line), first -> new HashSet<>()).add(server);
     }
 
-    /** {@return the number of shards in the line} */
+    /** Records the shards listed on an EC volume's line, and returns their number. */
     int addShards(final String line) {
         final BitSet own = new BitSet();
         final Matcher list = SHARD_LIST.matcher(line);

@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code volume.list} of {@code weed shell}. Only the lines of disks count, or those of servers in versions that list no disks. */
+/**
+ * Reads the output of {@code volume.list} in {@code weed shell}. Capacity comes from the disk lines, or from the server
+ * lines in versions that list no disks.
+ */
 final class SeaweedReader implements SystemReader {
     private static final Pattern LIMIT = Pattern.compile("Topology [^\\n]{0,200}?volumeSizeLimit: ?(\\d{1,9}) MB");
     private static final Pattern PLACE =
@@ -83,12 +86,15 @@ final class SeaweedReader implements SystemReader {
             freeSlots = slots.group(3) == null ? maxSlots - localVolumes : signed(slots.group(3));
         }
 
-        /** Some versions print a negative count as unsigned. */
+        /** Parses a count. Some versions print a negative count as an unsigned number. */
         private static long signed(final String count) {
             return new BigInteger(count).intValue();
         }
 
-        /** Shards are not in the sums. They take the slots that are neither free nor volumes, though some versions count these as free. */
+        /**
+         * Returns the volume slots used by EC shards, which the printed totals omit. Shards occupy the slots that are
+         * neither free nor volumes, although some versions count those as free.
+         */
         double shardSlots() {
             return shardCount == 0 && listsVolumes
                     ? 0
@@ -97,7 +103,7 @@ final class SeaweedReader implements SystemReader {
                             (double) shardCount / SeaweedCopies.DATA_SHARDS);
         }
 
-        /** New data goes into free slots, and into volumes that are neither full nor read-only. */
+        /** Returns the finished disk. Its free space is the free slots plus the unused part of the writable volumes. */
         Disk close(final long volumeBytes, final double slotBytes) {
             final double used = Math.max(0, volumeBytes) + shardSlots() * slotBytes;
             final double free = Math.max(0, freeSlots) * slotBytes
@@ -113,7 +119,7 @@ final class SeaweedReader implements SystemReader {
         }
     }
 
-    /** Where in the tree the reading stands, and what it has found. */
+    /** The parser's state: its position in the topology tree, and the disks found so far. */
     private static final class Listing {
         private final Findings findings;
         private final List<Disk> disks = new ArrayList<>();

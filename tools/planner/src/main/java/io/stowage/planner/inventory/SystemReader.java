@@ -2,14 +2,17 @@ package io.stowage.planner.inventory;
 
 import java.util.List;
 
-/** Knows the files of one system. */
+/** Recognises and parses the inventory files of one storage system. */
 interface SystemReader {
-    /** As people call the system. */
+    /** Returns the system's display name. */
     String system();
 
-    /** Whether a file is one of this system's, by its content. */
+    /** Returns whether a file's content is in one of this system's formats. */
     boolean knows(InventoryFile file);
 
-    /** Joins files that it knows. Fails with a {@code ToolException} that names the cause and what to do. */
+    /**
+     * Parses recognised files and adds their merged disks and notes to {@code findings}. Throws a {@code ToolException}
+     * that names the cause and the remedy.
+     */
     void read(List<InventoryFile> files, Hints hints, Findings findings);
 }

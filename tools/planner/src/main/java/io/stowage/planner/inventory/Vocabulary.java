@@ -4,7 +4,7 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.codecs.Tier;
 import io.stowage.common.text.Text;
 
-/** What the people who run a system call its parts. */
+/** A storage system's own terms for node, disk and pool, for use in the plan's output. */
 public record Vocabulary(String node, String disk, String pool) {
     /** Stowage's pool for the disks that have no class. */
     public static final String DEFAULT_POOL = "default";
@@ -12,7 +12,7 @@ public record Vocabulary(String node, String disk, String pool) {
     private static final Vocabulary CEPH = new Vocabulary("host", "OSD", "class");
     private static final Vocabulary HADOOP = new Vocabulary("datanode", "disk", "pool");
 
-    /** Stowage's own words where the system has no others. */
+    /** Returns the terms of a system, or Stowage's if it has none of its own. */
     public static Vocabulary of(final String system) {
         return switch (system) {
             case "Ceph" -> CEPH;
@@ -21,22 +21,25 @@ public record Vocabulary(String node, String disk, String pool) {
         };
     }
 
-    /** Whether the system lists all disks of a node as one. */
+    /** Returns whether the system lists all disks of a node as one. */
     public boolean hasOneDiskPerNode() {
         return equals(HADOOP);
     }
 
-    /** As in {@code 3 hosts}. */
+    /** Formats a node count, as in {@code 3 hosts}. */
     public String nodes(final long count) {
         return Text.count(count, node);
     }
 
-    /** As in {@code 3 OSDs}. */
+    /** Formats a disk count, as in {@code 3 OSDs}. */
     public String disks(final long count) {
         return Text.count(count, disk);
     }
 
-    /** A pool of Stowage is no pool of Ceph, but its OSDs of one class. */
+    /**
+     * Returns the display name of a pool's tier. For Ceph, a Stowage pool corresponds to the OSDs of one device class,
+     * not to a Ceph pool.
+     */
     public String title(final HeadroomRow room) {
         if (equals(CEPH) && room.name().equals(DEFAULT_POOL)) {
             return "all OSDs";

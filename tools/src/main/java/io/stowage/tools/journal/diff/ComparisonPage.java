@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How a comparison of two journals ended. */
+/** The result of comparing two journals, as text and JSON. */
 record ComparisonPage(boolean differs, Map<String, @Nullable Object> json, String text)
         implements JournalComparison.Outcome {
     @Override
@@ -20,7 +20,7 @@ record ComparisonPage(boolean differs, Map<String, @Nullable Object> json, Strin
         return text;
     }
 
-    /** Gathers how far the journals are the same, and words the end. */
+    /** Tracks how far the journals are equal, and builds the page for each possible result. */
     static final class Builder {
         private final Path one;
         private final Path other;

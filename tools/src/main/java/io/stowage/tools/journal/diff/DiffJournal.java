@@ -27,7 +27,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** What changed between two points of a journal, or where two journals part. */
+/**
+ * {@code stowage journal diff}: shows the state changes between two points of a journal, or where two journals diverge.
+ */
 @Command(
         name = "diff",
         description = {
@@ -71,7 +73,7 @@ public final class DiffJournal implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON, with exact bytes and times in milliseconds since 1970.")
     private boolean json;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public DiffJournal() {}
 
     @Override

@@ -17,8 +17,8 @@ import io.stowage.tools.journal.source.ReplayedState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two journals that should hold the same log, side by side: entry by entry, and the states that they give, each with the limits
- * of its own server. How the entries were batched is each server's own affair.
+ * Compares two journals that should hold the same log: entry by entry, and by the states that they produce, each with
+ * its own server's limits. Differences in batching are ignored.
  */
 final class JournalComparison {
     private static final int PROGRESS_INTERVAL = 1 << 14;
@@ -33,9 +33,9 @@ final class JournalComparison {
         this.terminal = terminal;
     }
 
-    /** How the comparison ended. */
+    /** The printable result of a comparison. */
     interface Outcome extends Page {
-        /** Whether the journals or the states differ. */
+        /** Returns whether the journals or their states differ. */
         boolean differs();
     }
 
@@ -92,7 +92,7 @@ final class JournalComparison {
                 JournalStat.of(other.directory()).lastPosition());
     }
 
-    /** The oldest position from which both journals can be read, and at which both states are known. */
+    /** Returns the oldest position from which both journals can be read, and at which both states can be rebuilt. */
     private long commonStart() {
         final JournalStat mine = JournalStat.of(one.directory());
         final JournalStat theirs = JournalStat.of(other.directory());

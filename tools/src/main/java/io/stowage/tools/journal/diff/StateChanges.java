@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What became of the rows of a state. */
+/** Computes which rows were added, removed or changed between two engine states. */
 final class StateChanges {
-    /** Fields that tell when somebody was heard last: they change all the time, and nothing has changed. */
+    /** The last-contact timestamps. They are ignored, because they change with every keepalive or heartbeat. */
     private static final Set<String> HEARD = Set.of("lastKeepAlive", "lastSeen");
 
     private StateChanges() {}
@@ -24,24 +24,22 @@ final class StateChanges {
     }
 
     /**
-     * Two values of a field.
+     * The old and new value of a field.
      *
-     * @param before empty: there was none.
-     * @param after  empty: there is none.
+     * @param before empty if the field was absent.
+     * @param after empty if the field is now absent.
      */
     record Values(String before, String after) {}
 
     /**
-     * A row that is not what it was.
+     * A row that differs between the two states.
      *
-     * @param kind   of the row.
-     * @param key    that names it.
-     * @param change what happened to it.
-     * @param fields that changed; of a row that came or went, all.
+     * @param key the row's identifier within its kind.
+     * @param fields the changed fields, or all fields of an added or removed row.
      */
     record Row(StateListing.Kind kind, String key, Change change, Map<String, Values> fields) {}
 
-    /** The rows of all kinds, as they are now. */
+    /** Returns the engine's current rows as field maps, by kind and key. */
     static Map<StateListing.Kind, Map<String, Map<String, String>>> take(
             final StateListing listing, final Engine engine) {
         final Map<StateListing.Kind, Map<String, Map<String, String>>> state = new EnumMap<>(StateListing.Kind.class);
@@ -51,7 +49,7 @@ final class StateChanges {
         return state;
     }
 
-    /** What changed from one state to another, kind by kind. */
+    /** Returns the rows that differ between two states, grouped by kind. */
     static List<Row> between(
             final Map<StateListing.Kind, Map<String, Map<String, String>>> before,
             final Map<StateListing.Kind, Map<String, Map<String, String>>> after) {

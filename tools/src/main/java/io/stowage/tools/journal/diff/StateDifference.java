@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What changed between two points of a history, for people and for programs. */
+/** The state changes between two points of a journal, as text or JSON. */
 final class StateDifference implements Page {
     private static final Set<String> TIMES = Set.of("expiry", "maintenanceUntil");
     private static final Set<String> RANGE = Set.of("minimum", "maximum", "changed");
@@ -31,7 +31,7 @@ final class StateDifference implements Page {
     private final List<StateChanges.Row> changes;
     private final int limit;
 
-    /** Shows at most so many rows of each kind to people. */
+    /** Creates the page. The text output shows at most {@code limit} rows of each kind. */
     StateDifference(
             final Point from,
             final Point to,
@@ -46,11 +46,11 @@ final class StateDifference implements Page {
     }
 
     /**
-     * Where a state stands.
+     * Identifies one of the two compared states.
      *
-     * @param position    in the log.
-     * @param timestampMs of the newest entry; 0 where there is none.
-     * @param stateHash   over all facts.
+     * @param position its log position.
+     * @param timestampMs the time of its newest entry, or 0 if there is none.
+     * @param stateHash the hash of the whole state.
      */
     record Point(long position, long timestampMs, long stateHash) {
         static Point of(final Engine engine) {
@@ -158,7 +158,10 @@ final class StateDifference implements Page {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Left out for people: what the key says already, the range of a setting, and what a row that came or went has not. */
+    /**
+     * Returns whether a field appears in the text output. Omitted are fields that repeat the key, a setting's range,
+     * and the empty or zero fields of added and removed rows.
+     */
     private static boolean isTold(final StateChanges.Row row, final String field, final StateChanges.Values values) {
         final String value = values.before() + values.after();
         return !field.equals(row.kind().name().toLowerCase(Locale.ROOT))
@@ -198,7 +201,7 @@ final class StateDifference implements Page {
                 : field.endsWith("Bytes") || field.endsWith("Allocated");
     }
 
-    /** A term of a chunk's tier. */
+    /** The change in one space accounting category of a chunk's tier. */
     private record Term(StateChanges.Row row, String name, StateChanges.Values values) {
         private long change() {
             return number(values.after()) - number(values.before());

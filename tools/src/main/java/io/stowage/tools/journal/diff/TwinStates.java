@@ -11,11 +11,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two engines that apply the same entries and should stay the same. Their hashes are compared now and then; where they differ,
- * the first entry that made them differ is found by halving what was applied since they were last seen equal.
+ * Applies the same entries to two engines and finds the first entry after which their states differ. The hashes are
+ * compared periodically; on a mismatch, a binary search replays the entries since the last match.
  */
 final class TwinStates {
-    /** Entries from one comparison to the next, all of them kept until it. */
+    /** The number of entries between two comparisons, all of which are buffered for the search. */
     private static final int INTERVAL = 1 << 16;
 
     private final Engine one;
@@ -27,7 +27,7 @@ final class TwinStates {
     private UnsafeBuffer otherEqual;
     private @Nullable JournalEntry parted;
 
-    /** Two engines at the same position; they stay the caller's. */
+    /** Starts from two engines at the same position. The caller remains responsible for closing them. */
     TwinStates(final Engine one, final Limits oneLimits, final Engine other, final Limits otherLimits) {
         this.one = one;
         this.oneLimits = oneLimits;
@@ -37,12 +37,12 @@ final class TwinStates {
         otherEqual = copy(other);
     }
 
-    /** Whether the two begin alike. */
+    /** Returns whether the two state hashes are currently equal. */
     boolean isEqual() {
         return one.stateHash() == other.stateHash();
     }
 
-    /** Applies an entry to both; false once they are seen to differ. */
+    /** Applies an entry to both engines. Returns false if a periodic comparison finds that they differ. */
     boolean apply(final JournalEntry entry) {
         entry.applyTo(one, ReplySink.NONE);
         entry.applyTo(other, ReplySink.NONE);
@@ -50,7 +50,7 @@ final class TwinStates {
         return since.size() < INTERVAL || compare();
     }
 
-    /** Compares now; false if they differ. */
+    /** Compares the states now. If they differ, finds the responsible entry and returns false. */
     boolean compare() {
         if (parted == null && isEqual()) {
             oneEqual = copy(one);
@@ -62,7 +62,7 @@ final class TwinStates {
         return parted == null;
     }
 
-    /** The entry that made them differ, or null as long as none was seen to. */
+    /** Returns the first entry after which the states differ, or null if no difference has been found. */
     @Nullable
     JournalEntry parted() {
         return parted;

@@ -1,6 +1,6 @@
 /**
- * What differs: the state between two points of one journal, or two journals that should be the same. Needs no server, only
- * reads.
+ * {@code stowage journal diff}: compares the states at two points of one journal, or two journals that should be equal.
+ * It is read-only and needs no server.
  */
 @NullMarked
 package io.stowage.tools.journal.diff;

@@ -9,21 +9,21 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
-/** Prints entries, a line each: as JSON for programs, or for people. */
+/** Prints journal entries, one per line, as JSON or as text. */
 public final class EntryPrinter implements JournalEntryHandler {
     private final CommandSchema schema;
     private final boolean isForPeople;
     private final Consumer<String> lines;
     private final StringBuilder json = new StringBuilder();
 
-    /** Prints nothing yet. */
+    /** Creates a printer that passes each line to {@code lines}. */
     public EntryPrinter(final CommandSchema schema, final boolean isForPeople, final Consumer<String> lines) {
         this.schema = schema;
         this.isForPeople = isForPeople;
         this.lines = lines;
     }
 
-    /** Prints an entry that was kept. */
+    /** Prints a copied entry. */
     public void print(final JournalEntry entry) {
         onEntry(
                 entry.position(),
@@ -35,7 +35,7 @@ public final class EntryPrinter implements JournalEntryHandler {
                 entry.frame().capacity());
     }
 
-    /** The fields of a frame for people: {@code name=value} and so on; why not, where it cannot be decoded. */
+    /** Formats a frame's fields as {@code name=value} pairs, or returns the reason why it cannot be decoded. */
     public static String words(
             final CommandSchema schema, final DirectBuffer buffer, final int offset, final int length) {
         final Reason fault = schema.fault(buffer, offset, length);
@@ -44,7 +44,7 @@ public final class EntryPrinter implements JournalEntryHandler {
                 : "cannot be decoded (" + fault + ", " + length + " bytes)";
     }
 
-    /** The fields of what an engine said, for people: {@code name=value} and so on. */
+    /** Formats the fields of an engine's reply as {@code name=value} pairs. */
     public static String answer(final CommandSchema schema, final DirectBuffer frame) {
         return new EntryWords().of(schema, frame, 0, frame.capacity());
     }
@@ -70,7 +70,7 @@ public final class EntryPrinter implements JournalEntryHandler {
                     .stripTrailing());
             return;
         }
-        // Millions of lines come in a row; names of the schema need no quoting.
+        // Built by hand, because there may be millions of lines. Names from the schema need no escaping.
         json.setLength(0);
         json.append("{\"position\":").append(position);
         json.append(",\"time\":").append(timestampMs);

@@ -14,14 +14,17 @@ import uk.co.real_logic.sbe.otf.AbstractTokenListener;
 import uk.co.real_logic.sbe.otf.Types;
 
 /**
- * The fields of a message for people: who sends, or how it ended; then {@code name=value}, groups in brackets. Zeros, no, and
- * what was not given are left out, and of the header what only machines need.
+ * Formats a message as one line of text: its sender or result, then {@code name=value} pairs, with groups in brackets.
+ * Zero, false and unset fields are omitted, as is the rest of the header.
  */
 final class EntryWords extends AbstractTokenListener {
     private static final Set<String> HEADERS = Set.of("CommandHeader", "ReplyHeader");
     private static final String ADDRESS = "IpAddress";
     private static final Set<String> NOTHING = Set.of("0", "FALSE");
-    /** Possessive, for a group that may be given back is matched by a recursion, and a reservation has tens of thousands. */
+    /**
+     * Matches a run of chunk groups. The quantifiers are possessive, because backtracking over a group uses recursion
+     * and a reservation can have tens of thousands.
+     */
     private static final Pattern CHUNKS = Pattern.compile("(?:\\[chunk=\\d++\\])++");
 
     private final StringBuilder text = new StringBuilder();

@@ -7,21 +7,21 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of a journal one by one, however they were batched. */
+/** Iterates over a journal's entries one at a time, across batch boundaries. */
 public final class JournalEntries implements AutoCloseable {
     private final JournalReader reader;
     private final Queue<JournalEntry> batch = new ArrayDeque<>();
 
     /**
-     * Begins to read.
+     * Opens the journal.
      *
-     * @param fromPosition of the last entry that is known already; 0 for all. Must be the position of an entry.
+     * @param fromPosition the position of the entry after which to start, or 0 to read all entries.
      */
     public JournalEntries(final Path directory, final long fromPosition) {
         reader = JournalReader.open(directory, fromPosition);
     }
 
-    /** The next entry: entry, or null at the end. */
+    /** Returns the next entry, or null at the end. */
     public @Nullable JournalEntry next() {
         if (batch.isEmpty()) {
             reader.poll((position, timestampMs, sessionId, flags, buffer, offset, length) ->

@@ -13,7 +13,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The journal that a command reads, and how much its server holds. A mixin. */
+/**
+ * A picocli mixin that selects the data directory whose journal is read, and provides its server's settings and limits.
+ */
 public final class JournalSource {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
@@ -21,36 +23,38 @@ public final class JournalSource {
     @Parameters(index = "0", paramLabel = "DIR", description = "Data directory of the server.")
     private Path directory = Path.of("");
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public JournalSource() {}
 
-    /** The data directory. */
+    /** Returns the data directory, and throws if it has no journal. */
     public Path directory() {
         return JournalDirectory.require(directory);
     }
 
     /**
-     * The configuration that its server runs with, as far as it is known here.
-     *
-     * @return settings of its file, the environment and the command line.
+     * Returns the server's settings as far as they can be reconstructed: from its configuration file, this environment
+     * and this command line.
      */
     public Settings settings() {
         return JournalDirectory.settings(directory(), Invocation.of(spec).overrides());
     }
 
-    /** That configuration with some keys changed. */
+    /** Returns the server's settings with additional overrides. */
     public Settings settings(final Map<String, String> changes) {
         final Map<String, String> all = new LinkedHashMap<>(Invocation.of(spec).overrides());
         all.putAll(changes);
         return JournalDirectory.settings(directory(), all);
     }
 
-    /** How much its server's engine holds: another limit would have refused other commands. */
+    /**
+     * Returns the server's table limits. A replay must use the same limits, because they decide which commands are
+     * refused.
+     */
     public Limits limits() {
         return ServerSettings.limits(settings());
     }
 
-    /** The journal of a data directory, with the limits that its own configuration tells. */
+    /** Returns a data directory together with the table limits from its own configuration. */
     public Member member(final Path home) {
         JournalDirectory.require(home);
         return new Member(
@@ -59,15 +63,10 @@ public final class JournalSource {
                         JournalDirectory.settings(home, Invocation.of(spec).overrides())));
     }
 
-    /**
-     * A journal, and how much the engine that wrote it holds.
-     *
-     * @param directory of the server.
-     * @param limits    of its engine.
-     */
+    /** A server's data directory, and the table limits of the engine that wrote its journal. */
     public record Member(Path directory, Limits limits) {}
 
-    /** Who to speak to. */
+    /** Returns the terminal for the command's output. */
     public Terminal terminal() {
         return Invocation.of(spec).terminal();
     }

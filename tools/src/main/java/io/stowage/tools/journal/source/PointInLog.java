@@ -8,35 +8,33 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Where a command over a journal begins or ends: a position, or a time.
+ * A point in a journal, given as a log position or as a time. The unused component is {@code Long.MAX_VALUE}.
  *
- * @param position    the last one that counts.
- * @param timestampMs the last time that counts, milliseconds since 1970.
+ * @param position the last position that the point covers.
+ * @param timestampMs the last time that it covers, in milliseconds since 1970.
  */
 public record PointInLog(long position, long timestampMs) {
-    /** Everything. */
+    /** The point after all entries. */
     public static final PointInLog END = new PointInLog(Long.MAX_VALUE, Long.MAX_VALUE);
 
-    /** Nothing. */
+    /** The point before the first entry. */
     public static final PointInLog START = new PointInLog(0, Long.MAX_VALUE);
 
-    /** Whether an entry is before this point, or right at it: true if it counts. */
+    /** Returns whether an entry is at or before this point. */
     public boolean covers(final long entryPosition, final long entryTimestampMs) {
         return entryPosition <= position && entryTimestampMs <= timestampMs;
     }
 
     /**
-     * Whether an entry belongs to what begins here: it stands behind the position, or has the time or a later one.
-     *
-     * @return true if it does.
+     * Returns whether an entry is in a range that starts at this point: after its position, or at or after its time.
      */
     public boolean precedes(final long entryPosition, final long entryTimestampMs) {
         return position == Long.MAX_VALUE ? entryTimestampMs >= timestampMs : entryPosition > position;
     }
 
-    /** Reads a position, also with the separators with which it is printed. */
+    /** Parses a log position, with or without thousands separators. */
     public static final class PositionConverter implements ITypeConverter<Long> {
-        /** Made by picocli. */
+        /** Instantiated by picocli. */
         public PositionConverter() {}
 
         @Override
@@ -56,9 +54,9 @@ public record PointInLog(long position, long timestampMs) {
         return Long.parseLong(text.replace(",", ""));
     }
 
-    /** Reads a number as a position and anything else as a time. */
+    /** Parses a number as a log position, and anything else as a time. */
     public static final class Converter implements ITypeConverter<PointInLog> {
-        /** Made by picocli. */
+        /** Instantiated by picocli. */
         public Converter() {}
 
         @Override

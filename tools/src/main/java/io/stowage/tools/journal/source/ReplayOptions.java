@@ -5,7 +5,7 @@ import io.stowage.common.text.Page;
 import io.stowage.tools.cli.Terminal;
 import picocli.CommandLine.Option;
 
-/** Which state of a journal is rebuilt, and how it is told. A mixin. */
+/** A picocli mixin that selects the point up to which a journal is replayed, and the output format. */
 public final class ReplayOptions {
     @Option(
             names = "--to",
@@ -18,7 +18,7 @@ public final class ReplayOptions {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Rebuilds it; to be closed. */
+    /** Replays the journal up to {@code --to}. The caller must close the result. */
     public ReplayedState rebuild(final JournalSource source, final boolean usesSnapshots) {
         return ReplayedState.at(source.directory(), source.limits(), to, usesSnapshots, source.terminal());
     }

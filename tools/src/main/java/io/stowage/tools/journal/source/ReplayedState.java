@@ -12,16 +12,16 @@ import io.stowage.tools.cli.Terminal;
 import java.nio.file.Path;
 
 /**
- * The state of a journal at a point of its history: the newest snapshot that is not beyond it, and the entries from there on.
+ * The engine state at a point in a journal, rebuilt from the newest snapshot up to that point and the entries after it.
  *
- * @param engine   with that state; to be closed.
- * @param from     position of the snapshot; 0: from the start of the journal.
- * @param replayed entries that were applied.
+ * @param engine the engine that holds the state; closed with this record.
+ * @param from the position of the snapshot, or 0 if the replay began at the start of the journal.
+ * @param replayed the number of entries applied.
  */
 public record ReplayedState(Engine engine, long from, long replayed) implements AutoCloseable {
     private static final int PROGRESS_INTERVAL = 1 << 16;
 
-    /** Rebuilds it. */
+    /** Rebuilds the state at {@code point}. The caller must close the result. */
     public static ReplayedState at(
             final Path directory,
             final Limits limits,
@@ -63,9 +63,9 @@ public record ReplayedState(Engine engine, long from, long replayed) implements 
     }
 
     /**
-     * Goes on from where the state stands.
+     * Continues the replay up to {@code to}, and returns the number of entries applied.
      *
-     * @param watcher told each entry before it is applied.
+     * @param watcher receives each entry before it is applied.
      */
     public long goOn(
             final Path directory, final PointInLog to, final Terminal terminal, final JournalEntryHandler watcher) {

@@ -28,7 +28,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * An engine's state as its own queries list it, decoded through the schema, so that a field that is added there is seen here.
+ * Lists an engine's state through its queries. The replies are decoded generically with the SBE schema, so that new
+ * fields appear automatically.
  */
 public final class StateListing {
     private static final JsonMapper JSON = new JsonMapper();
@@ -38,16 +39,16 @@ public final class StateListing {
     private final UnsafeBuffer query = new UnsafeBuffer(new byte[QUERY_LENGTH]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
 
-    /** Asks nothing yet. */
+    /** Creates a listing that decodes replies with the given schema. */
     public StateListing(final CommandSchema schema) {
         this.schema = schema;
     }
 
-    /** What can be listed, in the order in which it is told. */
+    /** The kinds of row that can be listed, in output order. */
     public enum Kind {
         /** Settings of the cluster. */
         SETTING("key", ""),
-        /** Where the members of the cluster shall run. */
+        /** The member list, with each member's host. */
         MEMBER("member", ""),
         /** The licence. */
         LICENCE("", ""),
@@ -78,7 +79,10 @@ public final class StateListing {
         }
     }
 
-    /** All rows of a kind: fields by their names, by what names the row, in the engine's order; empty before the cluster started. */
+    /**
+     * Returns all rows of a kind in the engine's order, as a map from row key to field names and values. It is empty if
+     * the engine has not started.
+     */
     public Map<String, Map<String, String>> rows(final Engine engine, final Kind kind) {
         final Map<String, Map<String, String>> rows = new LinkedHashMap<>();
         if (!engine.isStarted()) {
@@ -126,7 +130,7 @@ public final class StateListing {
             @Override
             public void onEvent(
                     final Role role, final int id, final DirectBuffer buffer, final int offset, final int bytes) {
-                // A query raises none.
+                // Queries raise no events.
             }
         });
         return JSON.readTree(replies.getFirst());

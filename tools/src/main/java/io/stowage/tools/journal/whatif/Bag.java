@@ -5,19 +5,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Where the other history holds the segments that the first one holds on one chunk, in one space class, for one extent manager. */
+/**
+ * A multiset of segment locations in the what-if run. It holds the counterparts of the segments that one extent manager
+ * has on one chunk, in one space class, in the recorded run.
+ */
 final class Bag {
-    /** Stands for a chunk where a history holds nothing. */
+    /** The chunk ID that marks a segment as absent from one of the two runs. */
     static final int NOWHERE = 0;
 
     private final TreeMap<Spot, Long> spots = new TreeMap<>();
     private long segments;
 
     /**
-     * A place in the other history.
+     * A segment's location and size in the what-if run.
      *
-     * @param chunk id; {@link #NOWHERE}: it was not granted there.
-     * @param bytes nominal size of a segment.
+     * @param chunk the chunk ID, or {@link #NOWHERE} if that run refused the segment.
+     * @param bytes the nominal segment size.
      */
     record Spot(int chunk, long bytes) implements Comparable<Spot> {
         private static final Comparator<Spot> ORDER =
@@ -29,7 +32,7 @@ final class Bag {
         }
     }
 
-    /** Told each change, with its sign. */
+    /** Receives each signed change in the number of segments at a location. */
     interface Listener {
         void onChange(Spot spot, long segments);
     }
@@ -50,7 +53,7 @@ final class Bag {
         return segments == 0;
     }
 
-    /** Places with how many segments there are, in the order of chunks. */
+    /** Returns the number of segments at each location, ordered by chunk. */
     Map<Spot, Long> spots() {
         return spots;
     }
@@ -65,7 +68,7 @@ final class Bag {
         }
     }
 
-    /** A segment on a chunk of the other history, of any size; null where there is none. */
+    /** Returns a location on the given chunk of the what-if run, with any segment size, or null if there is none. */
     @Nullable
     Spot on(final int chunk) {
         final Spot spot = spots.ceilingKey(new Spot(chunk, 0));
@@ -73,8 +76,8 @@ final class Bag {
     }
 
     /**
-     * The place to take a segment from that the history took without saying which: where most are, so that the places empty in
-     * proportion; of the wanted size as long as there is one.
+     * Chooses the location to remove a segment from, since a recorded command does not identify the segment. Prefers
+     * the wanted size, then the location with the most segments.
      */
     Spot fullest(final long wantedBytes) {
         @Nullable Spot best = null;

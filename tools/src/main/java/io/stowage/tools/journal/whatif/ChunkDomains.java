@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Where the chunks stand, to tell whether segments of an extent share a domain. */
+/** Caches each chunk's node, rack and zone, to detect segments of an extent that share a failure domain. */
 final class ChunkDomains {
     private final StateListing listing;
     private final Map<Integer, Place> byChunk = new HashMap<>();
@@ -19,7 +19,7 @@ final class ChunkDomains {
         this.listing = listing;
     }
 
-    /** A domain whose loss takes more than one segment of an extent, if two stand in it. */
+    /** The levels of failure domain that are checked. */
     enum Level {
         NODE,
         RACK,
@@ -36,12 +36,12 @@ final class ChunkDomains {
         }
     }
 
-    /** The topology may have changed. */
+    /** Invalidates the cache after a possible topology change. */
     void forget() {
         isKnown = false;
     }
 
-    /** Looks where the chunks stand, if that is not known. */
+    /** Reloads the chunks' locations from the engine if the cache is invalid. */
     void learn(final Engine engine) {
         if (isKnown) {
             return;
@@ -57,7 +57,7 @@ final class ChunkDomains {
         isKnown = true;
     }
 
-    /** The levels at which some of these stand in one domain. */
+    /** Returns the levels at which at least two of the chunks share a failure domain. */
     Set<Level> shared(final List<Integer> chunks) {
         final Set<Level> shared = EnumSet.noneOf(Level.class);
         for (final Level level : Level.values()) {

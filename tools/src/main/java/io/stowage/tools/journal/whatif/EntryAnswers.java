@@ -10,7 +10,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** All that an engine said to one entry, in order. */
+/** Collects, in order, the replies and events that an engine produces for one log entry. */
 final class EntryAnswers implements ReplySink {
     private static final int REPLY = -1;
 
@@ -20,9 +20,9 @@ final class EntryAnswers implements ReplySink {
     /**
      * A reply or an event.
      *
-     * @param role  of whom an event is for; -1: a reply.
-     * @param to    session, or id.
-     * @param frame its bytes.
+     * @param role the role of an event's recipient, or -1 for a reply.
+     * @param to the session ID of a reply, or the recipient ID of an event.
+     * @param frame a copy of the message.
      */
     record Answer(int role, long to, DirectBuffer frame) {}
 
@@ -54,7 +54,7 @@ final class EntryAnswers implements ReplySink {
         return all.equals(other.all);
     }
 
-    /** The replies, without the events. */
+    /** Returns the replies, without the events. */
     List<DirectBuffer> replies() {
         return all.stream()
                 .filter(answer -> answer.role() == REPLY)
@@ -62,7 +62,7 @@ final class EntryAnswers implements ReplySink {
                 .toList();
     }
 
-    /** How the command ended; entries of the host have no reply, and are OK. */
+    /** Returns the result of the first reply. Entries written by the server itself have no reply, and count as OK. */
     ResultCode result() {
         for (final Answer answer : all) {
             if (answer.role() == REPLY) {
@@ -72,7 +72,7 @@ final class EntryAnswers implements ReplySink {
         return ResultCode.OK;
     }
 
-    /** How the command that a reply is for ended. */
+    /** Returns the result code in a reply. */
     ResultCode result(final DirectBuffer reply) {
         return header.wrap(reply, MessageHeaderDecoder.ENCODED_LENGTH).result();
     }

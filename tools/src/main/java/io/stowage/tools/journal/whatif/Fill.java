@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How full the chunks of a tier are, counted as allocated: what is reported, promised and measured.
+ * The fill of a tier's chunks, based on allocated space: reported, reserved and measured bytes.
  *
- * @param capacityBytes of all chunks.
- * @param allocatedBytes on all chunks.
- * @param fullest       share of the fullest chunk.
- * @param emptiest      share of the emptiest chunk.
+ * @param capacityBytes the total capacity.
+ * @param allocatedBytes the total allocated space.
+ * @param fullest the fill of the fullest chunk, as a fraction.
+ * @param emptiest the fill of the emptiest chunk.
  */
 record Fill(long capacityBytes, long allocatedBytes, double fullest, double emptiest) {
     private static final Fill NONE = new Fill(0, 0, 0, Double.MAX_VALUE);
 
-    /** The tiers of a state, by name. */
+    /** Returns the fill of each tier of an engine, by tier name. */
     static Map<String, Fill> of(final StateListing listing, final Engine engine) {
         final Map<String, Fill> tiers = new TreeMap<>();
         listing.rows(engine, StateListing.Kind.SPACE).values().forEach(row -> {
@@ -42,12 +42,12 @@ record Fill(long capacityBytes, long allocatedBytes, double fullest, double empt
                 Math.min(emptiest, other.emptiest));
     }
 
-    /** Share of the whole tier. */
+    /** Returns the fill of the whole tier, as a fraction. */
     double mean() {
         return capacityBytes == 0 ? 0 : (double) allocatedBytes / capacityBytes;
     }
 
-    /** How much fuller the fullest chunk is than the tier. */
+    /** Returns the ratio of the fullest chunk's fill to the mean, or 1 for an empty tier. */
     double fullestByMean() {
         return mean() == 0 ? 1 : fullest / mean();
     }

@@ -24,7 +24,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Writes commands of the first history anew for the other one: of the same sender, with the places where that one has it. */
+/** Re-encodes recorded commands for the what-if run, with the same sender but that run's chunks and figures. */
 final class Frames {
     private static final int ROWS_PER_FRAME = 4_096;
     private static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH;
@@ -36,10 +36,10 @@ final class Frames {
     private final FreeWriter free = new FreeWriter();
     private final SpaceRowsWriter rowsOfSpace = new SpaceRowsWriter();
 
-    /** A give-back of other chunks. */
+    /** Returns a copy of a release command that names different chunks. */
     DirectBuffer free(final DirectBuffer original, final boolean isRx, final List<Integer> chunks) {
         decoded.wrap(original, 0);
-        // The other message has the same fields.
+        // FreeForReposition has the same fields, so one decoder reads both.
         final FreeForAllocationDecoder from =
                 new FreeForAllocationDecoder().wrap(original, HEADER_LENGTH, decoded.blockLength(), decoded.version());
         final int spaceClass = SpaceClasses.of(from.tier(), from.provision(), from.priority());
@@ -48,7 +48,7 @@ final class Frames {
         return signed(original, free.encodedLength());
     }
 
-    /** A whole report: its begin, its rows, its end. */
+    /** Encodes a full space report: the begin frame, the row frames and the end frame. */
     List<DirectBuffer> report(final DirectBuffer original, final long version, final ReportRows rows) {
         final List<DirectBuffer> frames = new ArrayList<>();
         clear();
@@ -78,7 +78,7 @@ final class Frames {
         return frames;
     }
 
-    /** Changes of rows. */
+    /** Encodes row changes as space deltas. */
     List<DirectBuffer> delta(final DirectBuffer original, final long version, final ReportRows rows) {
         final List<DirectBuffer> frames = new ArrayList<>();
         final List<Map.Entry<Cell, Row>> all = List.copyOf(rows.all().entrySet());
@@ -96,12 +96,15 @@ final class Frames {
                 cell.chunk(), cell.spaceClass(), row.segments(), row.bytes(), row.rxSegments(), row.rxBytes());
     }
 
-    /** Turns what a chunk measured into what it would have measured. */
+    /** Maps the thin bytes that a chunk measured in the recorded run to those of the what-if run. */
     interface Measurement {
         long of(int tier, int priority, long bytes);
     }
 
-    /** A keepalive with other thin bytes, never more than the chunk has. Sizes are whole blocks, as a chunk's are. */
+    /**
+     * Returns a copy of a keepalive with mapped thin usage, capped at the tier's size and rounded down to whole thin
+     * blocks.
+     */
     DirectBuffer keepAlive(final DirectBuffer original, final long thinBlockBytes, final Measurement measurement) {
         final UnsafeBuffer copy = copy(original, original.capacity());
         int at = HEADER_LENGTH + Frame.blockLength(original, 0) + KeepAliveEncoder.TiersEncoder.sbeHeaderSize();
@@ -124,7 +127,10 @@ final class Frames {
         return copy;
     }
 
-    /** The counts describe the placement of the first history, and its safety version may not exist in the other. The oldest version is accepted, and not relied on. */
+    /**
+     * Returns a copy of a spread report with the oldest safety version, which the engine accepts but does not rely on.
+     * The report describes the recorded placement, and its version may not exist in the what-if run.
+     */
     static DirectBuffer outdatedSpreadReport(final DirectBuffer original) {
         final UnsafeBuffer copy = copy(original, original.capacity());
         new ReportSpreadEncoder().wrap(copy, HEADER_LENGTH).safetyVersion(1);
@@ -139,7 +145,7 @@ final class Frames {
         scratch.setMemory(0, scratch.capacity(), (byte) 0);
     }
 
-    /** With cluster, sender and correlation of the original, which begin every command. */
+    /** Returns the encoded frame with the original's command header: cluster, sender and correlation ID. */
     private UnsafeBuffer signed(final DirectBuffer original, final int encodedLength) {
         scratch.putBytes(HEADER_LENGTH, original, HEADER_LENGTH, SENDER_LENGTH);
         return copy(scratch, HEADER_LENGTH + encodedLength);

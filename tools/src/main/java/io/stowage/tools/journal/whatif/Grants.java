@@ -11,27 +11,26 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
-/** What was asked for in a reservation, and what a history granted of it, item by item. */
+/** Decodes the items of a reservation request, and the engine's result for each. */
 final class Grants {
     private static final MessageHeaderDecoder HEADER = new MessageHeaderDecoder();
 
     private Grants() {}
 
     /**
-     * What an item asks for, as far as it matters here.
+     * The fields of a requested item that the comparison needs.
      *
-     * @param spaceClass tier &lt;&lt; 2 | provision &lt;&lt; 1 | priority.
-     * @param perExtent  segments of an extent; 1 for a reposition.
-     * @param replace    chunk that a reposition takes a segment from; else 0.
+     * @param spaceClass {@code tier << 2 | provision << 1 | priority}.
+     * @param perExtent the segments per extent; 1 for a reposition.
+     * @param replace the chunk that a reposition moves a segment from; otherwise 0.
      */
     record Asked(int spaceClass, int perExtent, int replace) {}
 
     /**
-     * What became of an item.
+     * The result of one requested item.
      *
-     * @param result how it ended.
-     * @param bytes  nominal size of a segment.
-     * @param chunks granted, one a segment.
+     * @param bytes the nominal segment size.
+     * @param chunks the granted chunk of each segment.
      */
     record Granted(ResultCode result, long bytes, List<Integer> chunks) {}
 
@@ -59,7 +58,7 @@ final class Grants {
         return items;
     }
 
-    /** As many as were asked for; a command that was refused as a whole refused each. */
+    /** Returns one result for each requested item. If the whole command was refused, every item gets that result. */
     static List<Granted> granted(final EntryAnswers answers, final int items) {
         final List<Granted> granted = new ArrayList<>();
         for (final DirectBuffer reply : answers.replies()) {

@@ -26,7 +26,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Two histories side by side, for people and for programs. */
+/** The output of {@code journal what-if}: the recorded and what-if runs side by side, as text or JSON. */
 final class HistoriesPage implements Page {
     private static final int LONGEST_LINE = 400;
 
@@ -51,7 +51,7 @@ final class HistoriesPage implements Page {
         this.keepsExtra = keepsExtra;
     }
 
-    /** A figure in both histories. */
+    /** A table row with one figure's value in both runs. */
     private record Line(String name, Object was, Object whatIf) {}
 
     @Override

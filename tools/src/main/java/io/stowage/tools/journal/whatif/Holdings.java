@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments of one extent manager in both histories, coupled one to one: for each chunk and space class of the first history
- * where the second one has them. Stowage knows no extents, only counts of segments by chunk and class, and so does this; which
- * of several like segments a command means makes no difference to the space of either history.
+ * Pairs one extent manager's segments in the recorded run with their counterparts in the what-if run. Like the engine,
+ * it tracks only counts by chunk and space class, not extents, so segments with the same chunk, class and size are
+ * interchangeable.
  */
 final class Holdings {
     private final TreeMap<Cell, Bag> segments = new TreeMap<>();
@@ -25,10 +25,10 @@ final class Holdings {
     }
 
     /**
-     * Chunk and space class in the first history.
+     * A chunk and space class, normally of the recorded run.
      *
-     * @param chunk      id; {@link Bag#NOWHERE}: only the other history has it.
-     * @param spaceClass tier &lt;&lt; 2 | provision &lt;&lt; 1 | priority.
+     * @param chunk the chunk ID, or {@link Bag#NOWHERE} for segments that exist only in the what-if run.
+     * @param spaceClass {@code tier << 2 | provision << 1 | priority}.
      */
     record Cell(int chunk, int spaceClass) implements Comparable<Cell> {
         @Override
@@ -38,7 +38,7 @@ final class Holdings {
         }
     }
 
-    /** Granted under a space version that no report covers yet. */
+    /** The segments and reposition destinations granted under one space version that no report covers yet. */
     private record Pending(TreeMap<Cell, Bag> segments, TreeMap<Cell, Bag> rx) {
         private Pending() {
             this(new TreeMap<>(), new TreeMap<>());
@@ -50,29 +50,29 @@ final class Holdings {
     }
 
     /**
-     * A segment that a reposition will take off a chunk.
+     * A granted reposition that will move a segment off a chunk.
      *
-     * @param destination in the first history.
-     * @param isInBoth    whether the other history granted the reposition too.
+     * @param destination the destination chunk in the recorded run.
+     * @param isInBoth whether the what-if run granted the reposition too.
      */
     private record Departure(int destination, boolean isInBoth) {}
 
-    /** Both histories, or one of them, granted a segment. */
+    /** Records a segment that one or both runs granted. */
     void granted(final long version, final boolean isRx, final Cell cell, final Spot spot) {
         bag(pending.computeIfAbsent(version, key -> new Pending()).of(isRx), cell)
                 .add(spot, 1);
         if (!isRx) {
-            // It may be written, and measured, before a report tells of it.
+            // The segment may be written and measured before it is reported.
             share(cell, spot, 1);
         }
     }
 
-    /** The first history will take a segment off a chunk. */
+    /** Records that a reposition in the recorded run will move a segment off a chunk. */
     void departs(final Cell from, final int destination, final boolean isInBoth) {
         departures.computeIfAbsent(from, key -> new ArrayDeque<>()).add(new Departure(destination, isInBoth));
     }
 
-    /** A reposition that does not take place after all. */
+    /** Discards the pending departures from one chunk to {@code destination}, after a reposition was cancelled. */
     void stays(final int destination, final int spaceClass) {
         for (final Map.Entry<Cell, Deque<Departure>> each : departures.entrySet()) {
             if (each.getKey().spaceClass() == spaceClass
@@ -82,7 +82,10 @@ final class Holdings {
         }
     }
 
-    /** A segment of a version that no report covers is given back; the place where the other history has it. */
+    /**
+     * Releases a segment that no report covers yet, and returns its chunk in the what-if run. An untracked segment is
+     * assumed to be on the same chunk.
+     */
     int freed(final long version, final boolean isRx, final Cell cell, final long bytes) {
         final Pending open = pending.get(version);
         final Bag bag = open == null ? null : open.of(isRx).get(cell);
@@ -97,7 +100,10 @@ final class Holdings {
         return spot.chunk();
     }
 
-    /** A report covers all versions below its own. What only the other history granted is kept, or let go as unreported. */
+    /**
+     * Marks the grants of all space versions below {@code version} as reported. Segments that only the what-if run
+     * granted are dropped unless {@code keepsExtra} is set.
+     */
     void cover(final long version, final boolean keepsExtra) {
         final Map<Long, Pending> covered = pending.headMap(version, false);
         for (final Pending each : covered.values()) {
@@ -116,17 +122,17 @@ final class Holdings {
         });
     }
 
-    /** Segments in the reports of the first history. */
+    /** Returns the counterparts of the reported segments, keyed by recorded chunk and class. */
     Map<Cell, Bag> segments() {
         return segments;
     }
 
-    /** Running repositions in the reports of the first history, at their destinations. */
+    /** Returns the counterparts of the reported running repositions, keyed by recorded destination and class. */
     Map<Cell, Bag> rx() {
         return rx;
     }
 
-    /** Repositions that ended: what stood at their destinations as rx is there to stay. */
+    /** Completes repositions, by converting incoming (rx) segments at their destination into regular ones. */
     void arrived(final Cell cell, final long count, final long bytes, final Bag.Listener told) {
         for (long i = 0; i < count; i++) {
             final Spot spot = at(true, cell).fullest(bytes);
@@ -136,7 +142,9 @@ final class Holdings {
         }
     }
 
-    /** Thick segments that became thin where they are; told each place of the other history. */
+    /**
+     * Converts thick segments to thin in place, and notifies the listener of each one's location in the what-if run.
+     */
     void madeThin(final Cell thick, final Cell thin, final long count, final long bytes, final Bag.Listener told) {
         for (long i = 0; i < count; i++) {
             final Spot spot = at(false, thick).fullest(bytes);
@@ -146,7 +154,10 @@ final class Holdings {
         }
     }
 
-    /** Segments that were not granted while this looked on: both histories have them at the same place. */
+    /**
+     * Adds reported segments whose grants were not part of the replay. They are assumed to be on the same chunk in both
+     * runs.
+     */
     void found(final boolean isRx, final Cell cell, final long count, final long bytes) {
         if (count > 0) {
             final long size = Math.max(1, bytes / count);
@@ -154,7 +165,7 @@ final class Holdings {
         }
     }
 
-    /** Repositions that ended without a segment. */
+    /** Removes the incoming (rx) segments of repositions that were abandoned. */
     void rxGone(final Cell cell, final long count, final long bytes, final Bag.Listener told) {
         for (long i = 0; i < count; i++) {
             final Spot spot = at(true, cell).fullest(bytes);
@@ -164,8 +175,8 @@ final class Holdings {
     }
 
     /**
-     * Segments that left a chunk. Where a reposition took them, the other history loses them on the chunk that was named, for
-     * that chunk was the reason; any other segment goes from where it is.
+     * Removes segments from a chunk of the recorded run. After a reposition, the what-if run loses a segment on that
+     * same chunk, because the chunk was the reason for the move. Otherwise it loses the counterpart, wherever that is.
      */
     void gone(final Cell cell, final long count, final long bytes, final Bag.Listener told) {
         for (long i = 0; i < count; i++) {
@@ -186,7 +197,10 @@ final class Holdings {
         return spot;
     }
 
-    /** Exchanges partners, so that the other history's segment on the very chunk goes. */
+    /**
+     * Removes a what-if segment from the cell's own chunk, swapping counterparts with another cell if necessary. If
+     * that chunk has none, removes any counterpart of the cell. Returns the location removed.
+     */
     private Spot takeOn(final Cell cell, final long bytes) {
         final Spot here = at(false, cell).on(cell.chunk());
         if (here != null) {
@@ -207,7 +221,10 @@ final class Holdings {
         return take(cell, at(false, cell).fullest(bytes));
     }
 
-    /** The other history refused the reposition: its segment stays, and is the partner of what arrived in the first one. */
+    /**
+     * Handles a reposition that the what-if run refused: its segment stays where it is, and becomes the counterpart of
+     * the recorded run's new copy.
+     */
     private void keep(final Cell cell, final Departure departure, final long bytes) {
         final Spot stays = take(cell, at(false, cell).fullest(bytes));
         final Cell arrived = new Cell(departure.destination(), cell.spaceClass());
@@ -223,12 +240,12 @@ final class Holdings {
         add(false, new Cell(Bag.NOWHERE, cell.spaceClass()), stays, 1);
     }
 
-    /** Told each pair of places, and how many segments have it. */
+    /** Receives each pair of recorded and what-if locations, with its number of segments. */
     interface Visitor {
         void onPair(Cell cell, Spot spot, long segments);
     }
 
-    /** Tells all pairs of segments, reported or only granted. Running repositions are left out. */
+    /** Visits all pairs of segments, whether reported or only granted. Running repositions are omitted. */
     void visit(final Visitor visitor) {
         segments.forEach((cell, bag) -> bag.spots().forEach((spot, count) -> visitor.onPair(cell, spot, count)));
         pending.values()
@@ -237,7 +254,7 @@ final class Holdings {
                                 bag.spots().forEach((spot, count) -> visitor.onPair(cell, spot, count))));
     }
 
-    /** Nothing of this extent manager is left, in either history. */
+    /** Removes all of this extent manager's segments from both runs. */
     void clear() {
         forget(segments);
         pending.values().forEach(open -> forget(open.segments()));
@@ -266,7 +283,7 @@ final class Holdings {
         return isRx ? rx : segments;
     }
 
-    /** What is reported of a cell of which there is something. */
+    /** Returns the counterparts of a cell's reported segments, which must exist. */
     private Bag at(final boolean isRx, final Cell cell) {
         return Objects.requireNonNull(reported(isRx).get(cell), "nothing is reported there");
     }
@@ -275,7 +292,7 @@ final class Holdings {
         return where.computeIfAbsent(cell, key -> new Bag());
     }
 
-    /** What a report of the first history says of a cell, or what there was of it. */
+    /** Returns the number of segments in a set of counterparts, or 0 for null. */
     static long segments(final @Nullable Bag bag) {
         return bag == null ? 0 : bag.segments();
     }

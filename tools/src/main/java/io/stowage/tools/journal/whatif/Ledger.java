@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Takes what an extent manager of the first history tells into its holdings, and gives what it would have told in the other one. */
+/**
+ * Applies an extent manager's recorded reports and deltas to its segment pairs, and computes what it would have
+ * reported in the what-if run.
+ */
 final class Ledger {
     private static final int THIN = 2;
 
@@ -17,7 +20,7 @@ final class Ledger {
         this.held = held;
     }
 
-    /** A full report: the rows that it has in the other history. */
+    /** Applies a recorded full report, and returns the rows of the equivalent report in the what-if run. */
     ReportRows report(final long version, final ReportRows told, final boolean keepsExtra) {
         held.cover(version, keepsExtra);
         final TreeSet<Cell> cells = new TreeSet<>(held.segments().keySet());
@@ -41,7 +44,7 @@ final class Ledger {
         return inOther();
     }
 
-    /** A delta: the changes that it makes in the other history. */
+    /** Applies a recorded delta, and returns the equivalent delta in the what-if run. */
     ReportRows change(final ReportRows told) {
         final ReportRows other = new ReportRows();
         final ReportRows left = new ReportRows();

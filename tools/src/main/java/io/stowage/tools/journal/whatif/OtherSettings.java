@@ -24,19 +24,22 @@ import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** What is to be otherwise in the other history: settings of the cluster, and limits of the engine. */
+/** The cluster settings and engine limits that the what-if run overrides. */
 final class OtherSettings {
     private static final String LIMITS = "limits.";
     private static final int FRAME_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + SetConfigEncoder.BLOCK_LENGTH;
 
-    /** Sizes that the history's own reports and give-backs are counted in. */
+    /** The settings that cannot be overridden, because the recorded reports and releases depend on them. */
     private static final Set<ConfigKey> FIXED = Set.of(ConfigKey.EXTENT_BYTES, ConfigKey.THIN_BLOCK_BYTES);
 
     private final Map<ConfigKey, Long> settings = new EnumMap<>(ConfigKey.class);
     private final Map<String, String> limits = new LinkedHashMap<>();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
 
-    /** Reads what a person wrote; refuses what is no key, no value, or cannot be changed in a history. */
+    /**
+     * Parses the {@code --set} options. Rejects unknown settings, invalid values, and settings that a replay cannot
+     * change.
+     */
     static OtherSettings of(final Map<String, String> texts) {
         final OtherSettings changes = new OtherSettings();
         texts.forEach(changes::add);
@@ -65,17 +68,17 @@ final class OtherSettings {
         settings.put(key, value);
     }
 
-    /** Settings that are changed. */
+    /** Returns the overridden cluster settings. */
     Map<ConfigKey, Long> settings() {
         return settings;
     }
 
-    /** Limits that are changed, as they were written. */
+    /** Returns the overridden limits, as the user typed them. */
     Map<String, String> limits() {
         return limits;
     }
 
-    /** How much the other engine holds. */
+    /** Returns the table limits of the what-if engine. */
     Limits limits(final JournalSource source) {
         final Settings original = source.settings();
         if (limits.isEmpty()) {
@@ -84,7 +87,7 @@ final class OtherSettings {
         return ServerSettings.limits(source.settings(limits));
     }
 
-    /** Whether an entry of the history would undo one of the changes. */
+    /** Returns whether a recorded entry sets one of the overridden settings. */
     boolean isUndoneBy(final DirectBuffer frame) {
         if (frame.capacity() < FRAME_LENGTH
                 || Engine.templateId(frame, 0, frame.capacity()) != SetConfigDecoder.TEMPLATE_ID) {
@@ -95,7 +98,7 @@ final class OtherSettings {
         return settings.containsKey(command.key());
     }
 
-    /** The settings as commands of an operator, as the log would hold them. */
+    /** Encodes the overridden settings as an operator's {@code SetConfig} commands. */
     List<DirectBuffer> commands(final Engine engine) {
         final List<DirectBuffer> commands = new ArrayList<>();
         settings.forEach((key, value) -> {

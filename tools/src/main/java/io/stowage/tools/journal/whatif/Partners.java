@@ -5,10 +5,10 @@ import io.stowage.common.text.Text;
 import java.util.Map;
 
 /**
- * Segments that have no partner in the other history.
+ * The totals of the segments that exist in only one of the two runs.
  *
- * @param missing that only the first history has.
- * @param extra   that only the other one has.
+ * @param missing those only in the recorded run.
+ * @param extra those only in the what-if run.
  */
 record Partners(Amount missing, Amount extra) {
     /** Segments and their bytes. */

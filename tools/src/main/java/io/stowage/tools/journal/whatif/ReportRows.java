@@ -18,9 +18,9 @@ final class ReportRows {
     private final TreeMap<Cell, Row> rows = new TreeMap<>();
 
     /**
-     * Segments and bytes there are, or how they change.
+     * The totals of a report row, or the signed changes of a delta row.
      *
-     * @param rxSegments destinations of repositions.
+     * @param rxSegments the incoming segments of running repositions.
      */
     record Row(long segments, long bytes, long rxSegments, long rxBytes) {
         static final Row NONE = new Row(0, 0, 0, 0);
@@ -42,7 +42,7 @@ final class ReportRows {
         return rows.getOrDefault(cell, Row.NONE);
     }
 
-    /** Adds to a row; what is nothing in the end is no row. */
+    /** Adds a change to a row, and removes the row if it becomes zero. */
     void add(final Cell cell, final Row change) {
         final Row sum = of(cell).plus(change);
         if (sum.equals(Row.NONE)) {
@@ -52,7 +52,7 @@ final class ReportRows {
         }
     }
 
-    /** Adds the rows of a part of a report. */
+    /** Adds the rows of one {@code ReportSpaceRows} frame. */
     void addReport(final DirectBuffer frame) {
         final ReportSpaceRowsDecoder part = new ReportSpaceRowsDecoder().wrapAndApplyHeader(frame, 0, HEADER);
         for (final ReportSpaceRowsDecoder.RowsDecoder row : part.rows()) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 
-/** What a history granted and refused. */
+/** Counts what one run, recorded or what-if, granted and refused. */
 final class Tally {
     private final Map<ResultCode, Long> allocations = new TreeMap<>();
     private final Map<ResultCode, Long> repositions = new TreeMap<>();
@@ -20,7 +20,7 @@ final class Tally {
     private long bytes;
     private long extents;
 
-    /** A reservation, with its items. */
+    /** Counts the results of a reservation's items. */
     void reservation(
             final DirectBuffer frame, final List<Asked> asked, final List<Granted> granted, final ChunkDomains places) {
         final boolean isAllocation =
@@ -44,27 +44,27 @@ final class Tally {
         }
     }
 
-    /** Any other command that was refused. */
+    /** Counts a refused command other than a reservation. */
     void refused(final String command, final ResultCode result) {
         refusals.merge(command + " " + result, 1L, Long::sum);
     }
 
-    /** Items of allocations, by how they ended. */
+    /** Returns the number of allocation items with each result. */
     Map<ResultCode, Long> allocations() {
         return allocations;
     }
 
-    /** Items of repositions, by how they ended. */
+    /** Returns the number of reposition items with each result. */
     Map<ResultCode, Long> repositions() {
         return repositions;
     }
 
-    /** Other commands that were refused, by their names and results. */
+    /** Returns the number of refused commands other than reservations, keyed by command name and result. */
     Map<String, Long> refusals() {
         return refusals;
     }
 
-    /** Extents with two segments in one domain, by its level. */
+    /** Returns, for each level, the number of extents with at least two segments in one failure domain. */
     Map<ChunkDomains.Level, Long> shared() {
         return shared;
     }

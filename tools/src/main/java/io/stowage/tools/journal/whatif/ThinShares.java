@@ -6,20 +6,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the chunks of the other history would measure of their thin segments. A segment is written to the same share of its size as its
- * partner: what a chunk of the first history measured is shared out evenly among the thin segments there, and goes where their partners are.
- * What is more than these can hold belongs to segments that nothing is known of, and stays at its chunk.
+ * Estimates the thin usage that the chunks would measure in the what-if run. A recorded measurement is spread evenly
+ * over the chunk's thin segments, and each counterpart is assumed to be equally full. Bytes beyond the segments'
+ * nominal size belong to untracked segments, and stay on the same chunk.
  */
 final class ThinShares {
     private static final int THIN = 2;
 
-    /** Size of the segments, bytes, by tier and priority, chunk of the other history, chunk of the first. */
+    /** The nominal bytes of thin segments, keyed by what-if chunk and space class, then by recorded chunk. */
     private final Map<Cell, TreeMap<Integer, Long>> flows = new HashMap<>();
 
     private final Map<Cell, Long> totals = new HashMap<>();
     private final Map<Cell, Long> used = new HashMap<>();
 
-    /** Segments, reported or granted, changed by their size, in bytes; of thick ones nothing is noted. */
+    /** Records a signed change in the nominal bytes of reported or granted segments. Thick segments are ignored. */
     void changed(final Cell cell, final int otherChunk, final long bytes) {
         if ((cell.spaceClass() & THIN) != 0) {
             final TreeMap<Integer, Long> into =
@@ -38,7 +38,9 @@ final class ThinShares {
         }
     }
 
-    /** A chunk of the first history measured; answers what the same chunk of the other history would have. */
+    /**
+     * Stores a chunk's recorded measurement, and returns what the same chunk would have measured in the what-if run.
+     */
     long measured(final int chunk, final int tier, final int priority, final long bytes) {
         final int spaceClass = tier << 2 | THIN | priority;
         final Cell here = new Cell(chunk, spaceClass);
@@ -51,7 +53,10 @@ final class ThinShares {
         return Math.round(sum);
     }
 
-    /** Of a chunk that did not measure yet nothing is known; of what only the other history has, the mean of all. */
+    /**
+     * Returns the written fraction of a recorded cell's thin segments, which is 0 before its first measurement.
+     * Segments that only the what-if run has get the mean of all chunks.
+     */
     private double writtenShare(final Cell cell) {
         if (cell.chunk() != Bag.NOWHERE) {
             return share(used.getOrDefault(cell, 0L), totals.getOrDefault(cell, 0L));

@@ -31,9 +31,9 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * Puts the commands of the first history to the other one. Questions are put as they were: what is asked for does not depend on
- * the placement. What tells of segments (reports, deltas, give-backs, measurements) is told of their partners. As long as the two
- * have answered alike, every command is put as it is.
+ * Translates recorded commands for the what-if run. Requests for space pass unchanged. Commands that describe existing
+ * segments (reports, deltas, releases and keepalives) are rewritten to refer to the segments' counterparts. Until the
+ * two engines first reply differently, commands keep their original form.
  */
 final class Translator {
     private static final MessageHeaderDecoder HEADER = new MessageHeaderDecoder();
@@ -47,23 +47,26 @@ final class Translator {
     private final long thinBlockBytes;
     private long leftOut;
 
-    /** Keeps what only the other history grants to the end, or until the next report. */
+    /**
+     * Creates a translator. With {@code keepsExtra}, segments that only the what-if run grants are kept to the end;
+     * otherwise the next report drops them.
+     */
     Translator(final boolean keepsExtra, final long thinBlockBytes) {
         this.keepsExtra = keepsExtra;
         this.thinBlockBytes = thinBlockBytes;
     }
 
-    /** Reports, deltas and give-backs that the first history refused, so that they are not put to the other one. */
+    /** Returns the number of reports, deltas and releases that were skipped because the recorded run refused them. */
     long leftOut() {
         return leftOut;
     }
 
-    /** Holdings of all extent managers. */
+    /** Returns the segment pairs of all extent managers. */
     Iterable<Holdings> held() {
         return held.values();
     }
 
-    /** What is put to the other history, once the first one has answered. */
+    /** Returns the frames to apply to the what-if engine for an entry that the recorded engine has already answered. */
     List<DirectBuffer> translate(final JournalEntry entry, final EntryAnswers answers, final boolean haveParted) {
         final DirectBuffer frame = entry.frame();
         final boolean isWellFormed = CommandShape.check(frame, 0, frame.capacity()) == Reason.NONE;
@@ -109,7 +112,7 @@ final class Translator {
             }
             case ReportSpaceRowsDecoder.TEMPLATE_ID -> {
                 reports.computeIfAbsent(em, key -> new ReportRows()).addReport(frame);
-                // The whole report is put at its end, when it is known to count.
+                // The whole report is sent with its end frame, once it is known to be accepted.
                 yield List.of();
             }
             case ReportSpaceEndDecoder.TEMPLATE_ID -> {
@@ -191,7 +194,7 @@ final class Translator {
         return chunks.isEmpty() ? List.of() : List.of(frames.free(frame, isRx, chunks));
     }
 
-    /** Couples what both histories granted of a reservation. */
+    /** Pairs the segments that the two runs granted for one reservation. */
     void couple(
             final DirectBuffer frame,
             final List<Asked> asked,
@@ -211,7 +214,7 @@ final class Translator {
                 .wrapAndApplyHeader(frame, 0, HEADER)
                 .version();
         for (int i = 0; i < asked.size(); i++) {
-            // One that only the other history granted did not take place: its place is free again with the next report.
+            // Ignore a reposition that only the what-if run granted; the next report frees its reservation.
             if (!granted.get(i).chunks().isEmpty()) {
                 final int spaceClass = asked.get(i).spaceClass();
                 final int destination = granted.get(i).chunks().getFirst();

@@ -28,7 +28,10 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One log applied to two engines, of which the second has another configuration; and what each did. */
+/**
+ * Applies one log to two engines, the recorded run and a what-if run with another configuration, and collects
+ * statistics on both.
+ */
 final class TwoHistories {
     private static final long OPERATOR_SESSION_ID = 0;
 
@@ -49,7 +52,7 @@ final class TwoHistories {
     private boolean isChanged;
     private @Nullable Parting parting;
 
-    /** Two engines in the same state; they stay the caller's. */
+    /** Starts from two engines in the same state. The caller remains responsible for closing them. */
     TwoHistories(
             final Engine engine,
             final Engine other,
@@ -66,21 +69,19 @@ final class TwoHistories {
     }
 
     /**
-     * The first entry that was answered differently.
+     * The first entry to which the engines responded differently.
      *
-     * @param number of it, from 1, since the comparison began.
-     * @param was    what the first history said.
-     * @param whatIf what the other one said.
+     * @param number its index since the start of the comparison, from 1.
+     * @param was the replies and events of the recorded run.
+     * @param whatIf those of the what-if run.
      */
     record Parting(JournalEntry entry, long number, List<Answer> was, List<Answer> whatIf) {}
 
     /**
-     * How full both are.
+     * The fill of both runs at one log position and time.
      *
-     * @param position    in the log.
-     * @param timestampMs of the log.
-     * @param was         first history, by tier.
-     * @param whatIf      other history, by tier.
+     * @param was the recorded run's fill, by tier.
+     * @param whatIf the what-if run's fill, by tier.
      */
     record Sample(long position, long timestampMs, Map<String, Fill> was, Map<String, Fill> whatIf) {}
 
@@ -90,7 +91,7 @@ final class TwoHistories {
         return Long.parseLong(row.getOrDefault("value", Long.toString(Setting.THIN_BLOCK_BYTES.defaultValue())));
     }
 
-    /** Applies the next entry of the log to both. */
+    /** Applies the next log entry to both engines. */
     void apply(final JournalEntry entry) {
         change();
         entries++;
@@ -108,7 +109,10 @@ final class TwoHistories {
         tally(entry);
     }
 
-    /** The settings, as soon as there is a cluster, and before anything that follows: between two positions of the log. */
+    /**
+     * Applies the overridden settings to the what-if engine once, as soon as the cluster has started. The commands use
+     * the unused positions between two log entries.
+     */
     private void change() {
         if (isChanged || !engine.isStarted()) {
             return;
@@ -129,7 +133,10 @@ final class TwoHistories {
         }
     }
 
-    /** The last frame stands where the entry does, so that fences mean the same in both; any before it, right before. */
+    /**
+     * Applies translated frames to the what-if engine. The last one gets the entry's position, so that fences mean the
+     * same in both runs, and the others the positions just before it.
+     */
     private void put(final JournalEntry entry, final List<DirectBuffer> frames) {
         for (int i = 0; i < frames.size(); i++) {
             final DirectBuffer frame = frames.get(i);
@@ -185,7 +192,10 @@ final class TwoHistories {
         }
     }
 
-    /** Everything that follows names nodes, chunks and pools by ids; where they are not the same any more, nothing can be compared. */
+    /**
+     * Throws if the engines assigned different IDs to a new node, chunk or pool. Later entries refer to these IDs, so
+     * the runs could no longer be compared.
+     */
     private void requireSameIds(final JournalEntry entry) {
         if (answers.replies().isEmpty() || otherAnswers.replies().isEmpty()) {
             return;
@@ -220,7 +230,7 @@ final class TwoHistories {
         };
     }
 
-    /** Looks how full both are now. */
+    /** Records the current fill of both engines. */
     void sample() {
         samples.add(
                 new Sample(engine.position(), engine.timestampMs(), Fill.of(listing, engine), Fill.of(listing, other)));
@@ -254,12 +264,12 @@ final class TwoHistories {
         return entries;
     }
 
-    /** Changes of the same settings in the history, which are not put to the other one. */
+    /** Returns the number of recorded changes to overridden settings, which the what-if run skipped. */
     long undone() {
         return undone;
     }
 
-    /** Where they part, or null. */
+    /** Returns the first entry with different responses, or null if there is none. */
     @Nullable
     Parting parting() {
         return parting;

@@ -27,7 +27,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The same history under another configuration. */
+/**
+ * {@code stowage journal what-if}: replays a journal with different settings, and compares the result with the recorded
+ * run.
+ */
 @Command(
         name = "what-if",
         description = {
@@ -81,7 +84,7 @@ public final class WhatIfJournal implements Runnable {
     @Option(names = "--json", description = "Print JSON, with exact bytes and times in milliseconds since 1970.")
     private boolean json;
 
-    /** Made by picocli. */
+    /** Instantiated by picocli. */
     public WhatIfJournal() {}
 
     @Override
@@ -110,13 +113,16 @@ public final class WhatIfJournal implements Runnable {
         }
     }
 
-    /** Where the oldest files were removed, the history begins with a snapshot. */
+    /**
+     * Returns the start of the comparison: {@code --from}, or the oldest state that can be rebuilt if earlier journal
+     * files were removed.
+     */
     private PointInLog begin(final Path directory) {
         final long oldest = JournalDirectory.oldestState(directory);
         return from.position() < oldest ? new PointInLog(oldest, Long.MAX_VALUE) : from;
     }
 
-    /** An engine with other limits cannot be loaded with more than it holds: that is said by it. */
+    /** Copies an engine's state into a new engine with other limits. Throws if the state exceeds them. */
     private static Engine copy(final Engine engine, final Limits limits) {
         final Engine other = new Engine(limits);
         if (engine.position() == 0) {

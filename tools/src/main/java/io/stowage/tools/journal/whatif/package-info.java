@@ -1,38 +1,42 @@
 /**
- * The same history under another configuration: two engines side by side, the second with some settings or limits changed, and
- * what came of it. Needs no server, only reads. Decision 0008 has the reasons.
+ * {@code stowage journal what-if}: replays a journal into two engines, one as recorded and one with some settings or
+ * limits changed, and compares them. It is read-only and needs no server. Decision 0008 gives the reasons for the
+ * design.
  *
- * <h2>How two histories are compared</h2>
+ * <h2>How the two runs are compared</h2>
  *
- * <p>{@code TwoHistories} applies each entry of the journal to both engines. A request for space means the same in both. But a later
- * report, delta or give-back names the chunks that the <i>first</i> engine granted, and the second may have granted others. So each
- * segment of the first history gets a partner in the second, and {@code Translator} rewrites such commands to speak of the partners.
- * Until the engines first answer differently, every entry goes to the second one unchanged.
+ * <p>{@code TwoHistories} applies each journal entry to both engines. A request for space means the same in both. But a
+ * later report, delta or release names the chunks that the <i>recorded</i> run granted, and the what-if run may have
+ * granted others. Each recorded segment is therefore paired with a counterpart in the what-if run, and
+ * {@code Translator} rewrites such commands to refer to the counterparts. Until the engines first reply differently,
+ * entries pass unchanged.
  *
- * <p>The partners of an extent manager's segments are its {@code Holdings}: for each chunk and space class of the first history, a
- * {@code Bag} that counts where the second one has them. An example, with segments of one class and size:
+ * <p>{@code Holdings} stores one extent manager's pairs: for each recorded chunk and space class, {@code Bag} counts
+ * where the what-if run has these segments. An example, with segments of one class and size:
  *
  * <pre>
- *    the journal says            first engine   second engine           the bags afterwards
+ *    journal entry            recorded run   what-if run         counterparts afterwards
  *
- *  1 reserve two replicas        grants A, B    grants A, C             A: {A}     B: {C}
- *  2 reserve two replicas        grants B, D    refuses                 A: {A}     B: {C, nowhere}  D: {nowhere}
- *  3 report A 1, B 2, D 1        takes it       is told: A 1, C 1       the same
- *  4 delta: D has one less       takes it       loses nothing           A: {A}     B: {C, nowhere}
- *  5 delta: A has one less       takes it       is told: A one less                B: {C, nowhere}
+ *  1 reserve two replicas     grants A, B    grants A, C         A: {A}  B: {C}
+ *  2 reserve two replicas     grants B, D    refuses             A: {A}  B: {C, nowhere}  D: {nowhere}
+ *  3 report A 1, B 2, D 1     accepts        receives A 1, C 1   unchanged
+ *  4 delta D -1               accepts        receives nothing    A: {A}  B: {C, nowhere}
+ *  5 delta A -1               accepts        receives A -1               B: {C, nowhere}
  * </pre>
  *
  * <ul>
- *   <li>1, 2: {@code Translator.couple} pairs the two grants in their order. What one engine refused has its partner {@code NOWHERE}.
- *   <li>3: {@code Ledger.report} makes the holdings agree with the report, then adds up the bags by the chunks of the second history.
- *   <li>4, 5: {@code Ledger.change} takes segments out of their bags, and tells the second engine of the partners.
+ *   <li>1, 2: {@code Translator.couple} pairs the granted segments in order. If one run refused a segment, its location
+ *       there is {@code NOWHERE}.
+ *   <li>3: {@code Ledger.report} reconciles the pairs with the report, then sums the counterparts by what-if chunk.
+ *   <li>4, 5: {@code Ledger.change} removes the pairs, and returns a delta for their counterparts.
  * </ul>
  *
- * <p>Stowage knows counts and no extents, so a delta "B has one less" would not say which of B's two is meant. {@code Bag.fullest} takes
- * it from the place that has the most. Thin bytes that a chunk measured follow the partners in proportion ({@code ThinShares}).
+ * <p>Stowage tracks counts and not extents, so a delta "B -1" would not identify which of B's two segments is meant.
+ * {@code Bag.fullest} chooses the location with the most segments. Measured thin bytes are distributed over the
+ * counterparts proportionally ({@code ThinShares}).
  *
- * <p>What is compared in the end: the first entry that was answered differently, a {@code Tally} of grants and refusals for each
- * history, and how full each was over time ({@code Fill}).
+ * <p>The output shows the first entry with different replies, a {@code Tally} of each run's grants and refusals, and
+ * each run's {@code Fill} over time.
  */
 @NullMarked
 package io.stowage.tools.journal.whatif;

@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Asks before nodes are switched off. */
+/** {@code stowage node may-stop}: checks whether all data stays readable if a set of nodes is stopped. */
 @Command(
         name = "may-stop",
         description = {
@@ -98,7 +98,10 @@ public final class MayStop extends ClientCommand {
         }
     }
 
-    /** Sums assume that every extent survives one node, which reports may disprove. */
+    /**
+     * Infers the answer from space totals when the server is too busy for a full check. The inference assumes that
+     * every extent survives the loss of one node, so a "yes" becomes "not known" if spread reports disprove that.
+     */
     private static StopReport inferred(final BlockingOperator state, final StopSet set) {
         final String busy = "too many checks are running, so the extent managers were not asked";
         final StopReport report = StopReport.inferred(state, set);
@@ -126,7 +129,7 @@ public final class MayStop extends ClientCommand {
         }
     }
 
-    /** The nodes may be down already, so the hold stays whatever the answer is now. */
+    /** Extends an existing hold. It is kept regardless of the new answer, because the nodes may already be down. */
     private static StopReport extend(final StopSession session, final StopSet set, final String id) {
         final StopLock lock = Unlock.find(session.lock(), id);
         if (!set.isHeldBy(lock)) {
@@ -137,7 +140,11 @@ public final class MayStop extends ClientCommand {
         return session.ask(StopMode.HOLD, set).orElseThrow();
     }
 
-    /** @param lock id of the lock that holds the nodes; empty: none. */
+    /**
+     * Prints the answer and returns the exit code.
+     *
+     * @param lock the ID of the lock that holds the nodes, or empty if there is none.
+     */
     private int print(final StopReport report, final StopSet set, final String lock) {
         if (json) {
             final Map<String, @Nullable Object> object = report.json(set);

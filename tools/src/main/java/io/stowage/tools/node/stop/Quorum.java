@@ -21,22 +21,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Whether Stowage's own members keep a majority without some nodes. The replicated state does not say where members run, so a member counts as on the node
- * whose data IP or host name it has. Its {@code cluster.node} setting is not visible from here.
+ * Checks whether Stowage's own members keep a majority if some storage nodes stop. A member is assumed to run on the
+ * node with the same data IP or host name, because the replicated state does not record its node and its
+ * {@code cluster.node} setting is not visible to clients.
  *
- * @param members   none for a standalone server, and where they are not known.
+ * @param members empty for a standalone server, or if the members are unknown.
  * @param isCluster false for a standalone server.
  */
 record Quorum(List<Member> members, boolean isCluster) {
     /**
-     * One member.
+     * One cluster member.
      *
-     * @param name  for people.
-     * @param nodes ids of the nodes that it may run on.
+     * @param name its display name.
+     * @param nodes the IDs of the nodes that it may run on.
      */
     record Member(String name, Set<Integer> nodes, boolean isUp) {}
 
-    /** Contacts every member, which takes seconds if one is down. */
+    /** Probes all members and matches them to storage nodes. This takes seconds if a member is down. */
     static Quorum of(final BlockingOperator operator, final ServerConnection connection) {
         if (operator.leaderMember() == MemberAnswer.NONE) {
             return new Quorum(List.of(), false);
@@ -50,7 +51,7 @@ record Quorum(List<Member> members, boolean isCluster) {
         for (final MemberAnswer each : connection.censusIfKnown(moved).answers()) {
             Set<Integer> at = nodesAt(moved.getOrDefault(each.member(), hostOf(each.endpoint())), nodes);
             if (at.isEmpty() && connection.isTls()) {
-                // Members often have a private network, and only their TLS listeners are on that of the nodes.
+                // Members often use a private network, and only their TLS listeners are on the nodes' network.
                 tlsHosts = tlsHosts == null ? connection.api().hosts() : tlsHosts;
                 final String host = tlsHosts.get(each.member());
                 at = host == null ? at : nodesAt(host, nodes);
@@ -70,7 +71,7 @@ record Quorum(List<Member> members, boolean isCluster) {
         try {
             Stream.of(InetAddress.getAllByName(host)).forEach(address -> names.add(address.getHostAddress()));
         } catch (final UnknownHostException unresolved) {
-            // Its name may still be that of a node.
+            // The host may still match a node's name.
         }
         return names.stream()
                 .flatMap(name -> FleetSearch.called(nodes, name).stream())
@@ -78,7 +79,7 @@ record Quorum(List<Member> members, boolean isCluster) {
                 .collect(Collectors.toSet());
     }
 
-    /** The same members, all of them running. */
+    /** Returns a copy in which all members are assumed to be up. */
     Quorum allUp() {
         return new Quorum(
                 members.stream()
@@ -87,7 +88,10 @@ record Quorum(List<Member> members, boolean isCluster) {
                 isCluster);
     }
 
-    /** Why the cluster would stop serving without these nodes; empty if it would not, as far as is known. */
+    /**
+     * Describes how stopping these nodes would cost the cluster its majority. Returns empty if it would not, as far as
+     * is known.
+     */
     Optional<String> loss(final StopSet set) {
         final List<String> stopping = names(each -> isIn(each, set));
         final List<String> down = names(each -> !each.isUp() && !isIn(each, set));
@@ -99,7 +103,7 @@ record Quorum(List<Member> members, boolean isCluster) {
                 + (down.isEmpty() ? "" : "; already down: " + Lines.some(down)) + ')');
     }
 
-    /** What is not known about the members. */
+    /** Returns a warning if some members could not be matched to nodes. */
     Optional<String> doubt() {
         if (isCluster && members.isEmpty()) {
             return Optional.of(
@@ -112,7 +116,7 @@ record Quorum(List<Member> members, boolean isCluster) {
                         + "; if they run on storage nodes, check yourself that a majority stays up");
     }
 
-    /** The members that answer. */
+    /** Returns the names of the responsive members. */
     List<String> up() {
         return names(Member::isUp);
     }

@@ -24,9 +24,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Restarts one group of nodes after the other, and keeps the stop lock throughout. Every wait renews the lock, and ends the roll if it was lost. */
+/**
+ * Performs a rolling restart, one group of nodes at a time, holding the stop lock throughout. Every wait renews the
+ * lock, and aborts the roll if the lock was lost.
+ */
 final class Roll {
-    /** What the lock shows after a failure. Only then may another process take it over. */
+    /**
+     * The command name shown in the lock after a roll has failed. Only such a lock may be taken over by another
+     * process.
+     */
     static final String STOPPED = "node roll (stopped)";
 
     private static final long FIRST_PAUSE_MS = 50;
@@ -51,10 +57,10 @@ final class Roll {
     }
 
     /**
-     * Returns the exit status.
+     * Restarts the given groups in order, and returns the exit code.
      *
-     * @param all       the groups of the cluster.
-     * @param isResumed whether it may take over the hold that a stopped roll of this user has kept.
+     * @param all all groups of the cluster.
+     * @param isResumed whether to take over the hold left by this user's failed roll.
      */
     int run(final List<RollGroup> groups, final List<RollGroup> all, final boolean isResumed) {
         boolean isHeld = isResumed && adopt(groups.getFirst());
@@ -94,7 +100,7 @@ final class Roll {
         return set.isHeldBy(lock);
     }
 
-    /** Keeps only the lock. Returns the server's time just before. */
+    /** Ends the nodes' maintenance hold but keeps the lock. Returns the server's time just before that. */
     private long endHold() {
         final long nowMs = serverTimeMs();
         session.send(StopMode.LOCK, StopSet.EMPTY);
@@ -127,7 +133,10 @@ final class Roll {
         log.print(Event.BACK, group, Text.count(before.size(), "chunk") + " back in service");
     }
 
-    /** One attempt to get a confirmed hold with a yes. */
+    /**
+     * Makes one attempt to put the group in maintenance with an approved stop check. Returns what to wait for, or empty
+     * on success.
+     */
     private Optional<String> hold(final RollGroup group, final boolean isResumed, final List<String> membersUp) {
         // The nodes of a kept hold may be down, and must stay in maintenance.
         final boolean keepsHold = isResumed && session.isHolding();
@@ -160,7 +169,10 @@ final class Roll {
         return Optional.of(isUnchanged ? "a yes: " + report.summary() : "a stable set of nodes");
     }
 
-    /** A repair may end between the answer and the look at the state, so it takes two hopeless answers in a row. */
+    /**
+     * Aborts the roll if waiting cannot make the stop safe. This needs two such results in a row, because a repair may
+     * finish between the stop check and the state query.
+     */
     private void requireHope(final StopReport report) {
         final boolean isHopeless = session.call(state -> RollWaits.isHopeless(state, report, set));
         if (isHopeless && wasHopeless) {
@@ -228,7 +240,10 @@ final class Roll {
         }
     }
 
-    /** Keeps a hold, whose nodes may be down, and otherwise releases the lock. */
+    /**
+     * Reports a failed roll and how to resume it. An active hold is kept, because its nodes may be down; otherwise the
+     * lock is released.
+     */
     private void stop(final RollGroup group, final RuntimeException failure, final String resumeFrom) {
         final String state = session.isHolding() ? keepHold() : release();
         log.print(

@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Reboots or upgrades a whole cluster. */
+/** {@code stowage node roll}: runs a rolling reboot or upgrade of all storage nodes. */
 @Command(
         name = "roll",
         description = {
@@ -92,7 +92,7 @@ public final class RollCommand extends ClientCommand {
         }
     }
 
-    /** Returns the exit status of may-stop for the worst answer. */
+    /** Prints whether each group may stop now, and returns the {@code may-stop} exit code of the worst answer. */
     private int preview(final StopSession session, final List<RollGroup> groups, final Quorum quorum) {
         int status = ExitCode.OK;
         try {

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The nodes that one step of a roll stops.
+ * The nodes that one step of a rolling restart stops.
  *
- * @param level of the domain; NODE also for a node without a brick in a roll by brick.
- * @param path  names from the zone down to the domain.
- * @param node  id if the level is NODE, otherwise 0.
+ * @param level the level of the failure domain; NODE also for a node without a brick in a roll by brick.
+ * @param path the names from the zone down to the domain.
+ * @param node the node ID if the level is NODE, otherwise 0.
  */
 record RollGroup(DomainLevel level, List<String> path, int node) {
-    /** The groups of a cluster, in the order of their paths. */
+    /** Groups the nodes by the given level, and returns the groups sorted by path. */
     static List<RollGroup> all(final List<NodeRow> nodes, final DomainLevel level) {
         return nodes.stream()
                 .map(node -> of(node, level))
@@ -39,7 +39,10 @@ record RollGroup(DomainLevel level, List<String> path, int node) {
         return new RollGroup(DomainLevel.NODE, List.of(node.zone(), node.rack(), name), node.node());
     }
 
-    /** The groups from the one with this name on: a whole path, the end of one, or the id of a node. */
+    /**
+     * Returns the named group and all groups after it. The name is a full path, a path suffix, or the ID of a node
+     * whose name is not unique.
+     */
     static List<RollGroup> from(final List<RollGroup> groups, final String name) {
         final List<RollGroup> exact = groups.stream()
                 .filter(group -> group.reference(groups).equals(name))
@@ -57,19 +60,22 @@ record RollGroup(DomainLevel level, List<String> path, int node) {
         return groups.subList(groups.indexOf(found.getFirst()), groups.size());
     }
 
-    /** As in {@code z1/r2}. */
+    /** Returns the path, such as {@code z1/r2}. */
     String name() {
         return String.join("/", path);
     }
 
-    /** What {@code --from} takes. Nodes may share a name. */
+    /**
+     * Returns the value that selects this group with {@code --from}: its path, or the node ID if another node has the
+     * same path.
+     */
     String reference(final List<RollGroup> groups) {
         final boolean isShared =
                 node != 0 && groups.stream().anyMatch(other -> other.node != node && other.path.equals(path));
         return isShared ? Integer.toUnsignedString(node) : name();
     }
 
-    /** Its nodes as of now. */
+    /** Queries the nodes that currently belong to this group. */
     StopSet stopSet(final BlockingQueries state) {
         final List<NodeRow> nodes = state.nodes().stream()
                 .filter(row -> node == 0 ? of(row, level).equals(this) : row.node() == node)
@@ -80,7 +86,7 @@ record RollGroup(DomainLevel level, List<String> path, int node) {
         return node == 0 ? StopSet.ofDomain(state.topology(), path, nodes) : new StopSet(0, nodes);
     }
 
-    /** As in {@code rack z1/r2}. */
+    /** Returns a label such as {@code rack z1/r2}. */
     @Override
     public String toString() {
         return level.name().toLowerCase(Locale.ROOT) + ' ' + (node == 0 ? name() : path.getLast());

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The progress of a roll on standard output: a line for each event, as text or JSON. */
+/** Prints the progress of a rolling restart, one line per event, as text or JSON. */
 final class RollLog {
-    /** Scripts rely on the names. */
+    /** The kinds of event. Their names appear in the JSON output, and scripts rely on them. */
     enum Event {
         CAUTION,
         WAITING,
@@ -21,7 +21,7 @@ final class RollLog {
         STOPPED
     }
 
-    /** A wait that changes only in its figures is printed at most this often. */
+    /** The minimum interval between "waiting" lines that differ only in their numbers. */
     private static final long REPEAT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final Terminal terminal;
@@ -36,8 +36,10 @@ final class RollLog {
     }
 
     /**
-     * @param group null: the whole roll.
-     * @param more  names and values for programs.
+     * Prints one event.
+     *
+     * @param group the group concerned, or null for the whole roll.
+     * @param more alternating names and values to add to the JSON output.
      */
     void print(final Event event, final @Nullable RollGroup group, final String text, final Object... more) {
         lastWait = "";

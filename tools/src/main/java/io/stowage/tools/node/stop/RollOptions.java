@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** How a roll treats each group. A mixin. */
+/** A picocli mixin with the command and timeouts that a rolling restart applies to each group. */
 final class RollOptions {
     @Option(
             names = "--run",

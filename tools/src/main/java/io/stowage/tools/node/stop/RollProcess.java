@@ -15,22 +15,28 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The operator's command for one group of a roll. Names reach it only through its environment, because storage daemons choose them. */
+/**
+ * Runs the operator's shell command for one group of a rolling restart. Node names are passed only as environment
+ * variables, because storage daemons choose them and could otherwise inject shell code.
+ */
 final class RollProcess implements AutoCloseable {
-    /** What neither a shell nor ssh reads as several words, a pattern or an option. */
+    /** Matches names that neither a shell nor ssh can interpret as several words, a pattern or an option. */
     private static final Pattern HOST_NAME = Pattern.compile("\\w[\\w.-]*");
 
     private static final long TERMINATE_SECONDS = 5;
 
     private final Process process;
 
-    /** Starts it without input. All its output goes to standard error, which keeps standard output for the roll's own lines. */
+    /**
+     * Starts the command without input. All its output goes to standard error, so that standard output contains only
+     * the roll's events.
+     */
     RollProcess(final String command, final RollGroup group, final StopSet set) {
         final ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", "exec /bin/sh -c \"$1\" >&2", "sh", command)
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
-        // Not STOWAGE_*: a stowage command inside would take those for settings.
+        // Not named STOWAGE_*, which a nested stowage command would read as settings.
         final Map<String, String> environment = builder.environment();
         environment.put("ROLL_GROUP", group.name());
         environment.put("ROLL_NODES", words(set, RollProcess::hostName));
@@ -51,12 +57,12 @@ final class RollProcess implements AutoCloseable {
         return set.nodes().stream().map(word).collect(Collectors.joining(" "));
     }
 
-    /** Empty while it runs. */
+    /** Returns the command's exit status, or empty while it is running. */
     OptionalInt exitStatus() {
         return process.isAlive() ? OptionalInt.empty() : OptionalInt.of(process.exitValue());
     }
 
-    /** Terminates it and its children if it still runs, so that it stops no further node. */
+    /** Terminates the command and its children if it is still running, so that it stops no further node. */
     @Override
     public void close() {
         if (!process.isAlive()) {

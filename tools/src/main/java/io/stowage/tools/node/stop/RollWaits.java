@@ -20,9 +20,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What a roll waits for. Each method returns it as a phrase that follows "waiting for", or nothing if the roll may go on. */
+/**
+ * The conditions that a rolling restart waits for. Each check returns a phrase to follow "waiting for", or empty if the
+ * roll may continue.
+ */
 final class RollWaits {
-    /** What shows that a chunk is back. Its health does not: a killed daemon counts as healthy until its session times out. */
+    /**
+     * The evidence required that a chunk is back in service. Its health is not enough, because a killed daemon counts
+     * as healthy until its session times out.
+     */
     enum Evidence {
         /** A new incarnation, and a keepalive after the command. */
         RESTART,
@@ -33,12 +39,12 @@ final class RollWaits {
     private RollWaits() {}
 
     /**
-     * The return of some chunks.
+     * Checks whether the chunks are back in service after the restart command.
      *
-     * @param before  the chunks before the command.
-     * @param endedMs server time after the command.
-     * @param firstHeardMs by chunk, the first keepalive that is dated later; filled from call to call. The server dates a keepalive by its next tick, so only a
-     *                     further one is known to have been sent after the command.
+     * @param before the chunks as they were before the command.
+     * @param endedMs the server time when the command ended.
+     * @param firstHeardMs the time of each chunk's first keepalive after {@code endedMs}, accumulated across calls. The
+     *     server timestamps a keepalive at its next tick, so only a second one was certainly sent after the command.
      */
     static Optional<String> chunks(
             final Fleet fleet,
@@ -72,7 +78,10 @@ final class RollWaits {
         return chunk.health() == Health.HEALTHY || chunk.health() == was.health() ? "" : "not healthy";
     }
 
-    /** Full redundancy, by what every extent manager with data has sent after a server time. */
+    /**
+     * Checks for full redundancy, based on reports that every extent manager with data sent after server time
+     * {@code sinceMs}.
+     */
     static Optional<String> redundancy(final BlockingQueries state, final long sinceMs) {
         // Read before the ages, so that a report can only seem older than it is.
         final long nowMs = state.status().timeMs();
@@ -104,7 +113,10 @@ final class RollWaits {
                 .map(em -> "the repair of missing or stale segments of " + StopReport.name(em));
     }
 
-    /** A yes, and spread repair that would keep more copies in service. */
+    /**
+     * Checks that the stop is approved. If it would leave extents without redundancy, pending spread repair must finish
+     * first.
+     */
     static Optional<String> approval(final BlockingQueries state, final StopReport report) {
         final boolean isYes = report.answer() == Answer.YES;
         if (isYes && !report.leavesLastCopies()) {
@@ -129,7 +141,7 @@ final class RollWaits {
                 + ": " + (isYes ? String.join("; ", report.cautions()) : report.summary()));
     }
 
-    /** Whether nothing is under way that could turn an answer into a yes. */
+    /** Returns whether the stop is not approved, and no repair, report or maintenance in progress could change that. */
     static boolean isHopeless(final BlockingQueries state, final StopReport report, final StopSet set) {
         if (report.answer() != Answer.NO) {
             return report.answer() == Answer.NOT_KNOWN && report.hasLastingDoubt();

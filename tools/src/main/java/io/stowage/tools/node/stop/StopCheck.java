@@ -30,11 +30,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Whether all data stays readable without some chunks, where the extent managers are not asked. The server knows no extents: only how many segments stand where, how wide extents are, and that no two segments of
- * one share a node. Yes and no follow from that, or are not said.
+ * Infers whether all data stays readable without some chunks, without querying the extent managers. The server does not
+ * know individual extents: only the segment count of each chunk, the extent widths, and that the segments of an extent
+ * are on different hosts. The answer is "not known" unless these facts decide it.
  */
 public final class StopCheck {
-    /** Scripts rely on the names. */
+    /** The result of a stop check. The names appear in the JSON output, and scripts rely on them. */
     public enum Answer {
         YES,
         NO,
@@ -59,7 +60,7 @@ public final class StopCheck {
 
     public StopCheck(final BlockingQueries state, final Fleet fleet, final List<ChunkRow> chunks) {
         this.fleet = fleet;
-        // Nothing is read from a lost chunk as it is.
+        // Lost chunks serve no reads anyway.
         stopping = chunks.stream()
                 .filter(chunk -> chunk.health() != Health.LOST)
                 .map(ChunkRow::chunk)
@@ -104,7 +105,7 @@ public final class StopCheck {
         };
     }
 
-    /** The extent managers that know. */
+    /** Returns the extent managers that could resolve a "not known" answer. */
     public List<Integer> toAsk() {
         return answer() == Answer.NOT_KNOWN ? List.copyOf(toAsk) : List.of();
     }
@@ -121,7 +122,10 @@ public final class StopCheck {
         }
     }
 
-    /** Each extent that can be read has a segment on a chunk that runs. With fewer such segments than extents, some have none. */
+    /**
+     * Tries to prove by counting that the stop is unsafe. Every readable extent needs a segment on a running chunk, so
+     * if fewer segments than extents remain, some extents become unreadable.
+     */
     private void checkSums(final PoolTier place, final List<SpaceRow> rows, final List<LossRow> losses) {
         final int widest = losses.stream()
                 .filter(loss -> loss.pool() == place.pool() && loss.tier() == place.tier())
@@ -181,7 +185,7 @@ public final class StopCheck {
         return chunk.health() != Health.HEALTHY || chunk.isolation() != Isolation.NONE;
     }
 
-    /** As in {@code n3:10201 (in maintenance)}. */
+    /** Describes a chunk that is out of service, as in {@code n3:10201 (in maintenance)}. */
     static String describeAway(final Fleet fleet, final ChunkRow chunk) {
         final String health = switch (chunk.health()) {
             case HEALTHY -> "";
@@ -200,7 +204,7 @@ public final class StopCheck {
                 + ')';
     }
 
-    /** The extent managers whose heartbeats report missing or stale segments. */
+    /** Returns the IDs of the extent managers whose heartbeats report missing or stale segments. */
     static Set<Integer> degradedEms(final BlockingQueries state, final List<TroubleRow> troubles) {
         final Set<Integer> degraded = new HashSet<>();
         state.recovery().stream().filter(row -> row.missing() > 0).forEach(row -> degraded.add(row.em()));
@@ -228,7 +232,7 @@ public final class StopCheck {
                                 ? "has not reported the width of its extents"
                                 : "may have extents of a single segment");
             } else if (!mover.takesMoves()) {
-                // The only sign that its heartbeats are of a version which tells of both.
+                // Support for moves is the only sign that its heartbeats report both missing and stale segments.
                 doubt(em, "does not support moves, and may be too old to report missing and stale segments");
             }
         });

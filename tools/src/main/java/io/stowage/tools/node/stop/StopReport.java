@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to whether a set of nodes may stop, with its reasons for people.
+ * The answer to whether a set of nodes may stop, with readable reasons.
  *
- * @param cautions    what an operator should know in spite of a yes.
- * @param toAsk       the extent managers that would know, if the answer is not known.
- * @param ems         what the server knows of each extent manager; none if it was not asked.
- * @param awaitsCount the server has not waited for a count that is needed, and that is likely to arrive.
+ * @param cautions warnings that apply even if the answer is yes.
+ * @param toAsk the extent managers that could resolve a "not known" answer.
+ * @param ems the server's result for each extent manager; empty if the answer was inferred locally.
+ * @param awaitsCount whether a needed extent count is likely to arrive soon, although the server did not wait for it.
  */
 record StopReport(
         Answer answer,
@@ -39,14 +39,14 @@ record StopReport(
         List<StopResult.Em> ems,
         boolean awaitsCount) {
 
-    /** From the sums of the space reports alone. */
+    /** Infers the answer from the totals of the space reports alone. */
     static StopReport inferred(final BlockingQueries state, final StopSet set) {
         final Fleet fleet = Fleet.of(state);
         final StopCheck check = new StopCheck(state, fleet, set.chunks(fleet));
         return new StopReport(check.answer(), check.reasons(), List.of(), check.toAsk(), List.of(), false);
     }
 
-    /** From the server's answer, which must not be PENDING. */
+    /** Builds the report from the server's answer, which must not be PENDING. */
     static StopReport of(final BlockingQueries state, final StopSet set, final StopResult result) {
         final List<StopResult.Em> ems = result.ems();
         if (result.answer() == StopAnswer.NO) {
@@ -93,7 +93,10 @@ record StopReport(
         return new StopReport(Answer.YES, reasons, cautions, List.of(), ems, false);
     }
 
-    /** Whether only another placement of the data, or a newer extent manager, can remove the doubt. */
+    /**
+     * Returns whether the answer will remain unknown until the data is placed differently or an extent manager is
+     * upgraded.
+     */
     boolean hasLastingDoubt() {
         return ems.stream()
                 .anyMatch(em -> em.basis() == StopBasis.SEVERAL_SEGMENTS
@@ -118,7 +121,7 @@ record StopReport(
         };
     }
 
-    /** The reasons on one line. */
+    /** Returns the first three reasons on one line. */
     String summary() {
         return String.join("; ", reasons.subList(0, Math.min(3, reasons.size())))
                 + (reasons.size() > 3 ? "; and " + (reasons.size() - 3) + " more" : "");

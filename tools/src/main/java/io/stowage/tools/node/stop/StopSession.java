@@ -30,14 +30,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * One owner of a stop check or of the stop lock. It repeats requests during a leader failover, and notices when it has lost the lock: the server would
- * grant a free lock again without a word.
+ * The client side of a stop check or of the stop lock. It retries requests during a leader failover. It also detects a
+ * lost lock, which the server would otherwise silently grant again.
  */
 final class StopSession {
     /** How long a command without a hold to protect waits for a new leader. */
     static final long FAILOVER_MS = 60_000;
 
-    /** Renewed with every request, so this is how long a killed command occupies one of the server's checks. */
+    /**
+     * The lifetime of a check, renewed by every request. A killed command occupies one of the server's check slots for
+     * this long.
+     */
     private static final long CHECK_MS = 20_000;
 
     private static final long MAX_HOLD_MS = TimeUnit.DAYS.toMillis(7);
@@ -45,7 +48,7 @@ final class StopSession {
     private static final long FIRST_PAUSE_MS = 20;
     private static final long LONGEST_PAUSE_MS = 1_000;
 
-    /** As long as the server waits for a count. */
+    /** How long to wait for an extent manager's count; the same as the server's timeout. */
     private static final long COUNT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final BlockingOperator operator;
@@ -63,9 +66,9 @@ final class StopSession {
     private boolean isInterrupted;
 
     /**
-     * @param command    as other operators see it in the lock.
+     * @param command the command name that other operators see in the lock.
      * @param durationMs how long each request keeps the check or the lock.
-     * @param patienceMs how long the server may stay unreachable.
+     * @param patienceMs how long to retry while the server is unreachable.
      */
     StopSession(
             final BlockingOperator operator,
@@ -81,17 +84,17 @@ final class StopSession {
         formerHolder = holder;
     }
 
-    /** A session that takes no lock. */
+    /** Creates a session for checks that take no lock. */
     static StopSession forChecks(final BlockingOperator operator, final Running running) {
         return new StopSession(operator, running, "node may-stop", CHECK_MS, FAILOVER_MS);
     }
 
-    /** As in {@code ada@admin1: node roll}. */
+    /** Returns the lock holder name for this user and machine, such as {@code ada@admin1: node roll}. */
     static String holder(final String command) {
         return holder(System.getProperty("user.name", "") + '@' + hostName(), command);
     }
 
-    /** Printable ASCII that fits into a name. The command is kept whole. */
+    /** Builds a holder name in printable ASCII, truncating the user part to fit the protocol's name length. */
     static String holder(final String user, final String command) {
         final String plain = user.replaceAll("[^!-~]", "?");
         final String suffix = ": " + command;
@@ -116,18 +119,18 @@ final class StopSession {
         return ms;
     }
 
-    /** The id of a lock, as operators pass it to commands. */
+    /** Formats a lock's owner as the ID that operators pass to commands. */
     static String id(final long owner) {
         return HexFormat.of().toHexDigits(owner);
     }
 
-    /** Who holds a lock, and until when. */
+    /** Describes a lock's holder and expiry. */
     static String describe(final StopLock lock) {
         return "the stop lock is held by '" + lock.holder() + "' until " + deadline(lock.leftMs())
                 + (lock.nodes() == 0 ? "" : ", with " + Text.count(lock.nodes(), "node") + " in maintenance");
     }
 
-    /** As in {@code 2026-01-05T10:30:00Z (30 min from now)}. */
+    /** Formats an expiry, as in {@code 2026-01-05T10:30:00Z (30 min from now)}. */
     static String deadline(final long leftMs) {
         return Instant.now().plusMillis(leftMs).truncatedTo(ChronoUnit.SECONDS) + " (" + Text.duration(leftMs)
                 + " from now)";
@@ -137,7 +140,7 @@ final class StopSession {
         return id(owner);
     }
 
-    /** Whether the last reply confirmed a hold. */
+    /** Returns whether the last reply confirmed that the nodes are held in maintenance. */
     boolean isHolding() {
         return isHolding;
     }
@@ -154,12 +157,15 @@ final class StopSession {
         isHolding = lock.nodes() > 0;
     }
 
-    /** Changes what the next request shows to other operators. */
+    /** Changes the command name that other operators see in the lock, from the next request on. */
     void rename(final String command) {
         holder = holder(command);
     }
 
-    /** Asks until the extent managers have answered. Empty if the server runs too many checks already. */
+    /**
+     * Repeats a stop request until the extent managers have answered. Returns empty if the server is already running
+     * too many checks.
+     */
     Optional<StopReport> ask(final StopMode mode, final StopSet set) {
         final long startNs = System.nanoTime();
         for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
@@ -177,7 +183,7 @@ final class StopSession {
         }
     }
 
-    /** Sends one request. The only refusal that it returns is BUSY for a check without the lock. */
+    /** Sends one stop request. Throws if it is refused, except for BUSY in {@code CHECK} mode, which is returned. */
     StopResult send(final StopMode mode, final StopSet set) {
         final StopRequest request = new StopRequest(
                 owner, mode, durationMs, holder, set.domain(), set.domain() == 0 ? set.ids() : List.of());
@@ -208,7 +214,7 @@ final class StopSession {
                 || !(lock.holder().equals(holder) || lock.holder().equals(formerHolder))) {
             hasLock = false;
             isHolding = false;
-            // Whoever has taken it over must not lose it to this session's release.
+            // Switch to a new ID, so that this session's release cannot end a lock that another process took over.
             owner = new SecureRandom().nextLong(1, Long.MAX_VALUE);
             throw new ToolException("the stop lock was lost: "
                     + (lock == null ? "it has expired, or an operator has ended it" : describe(lock)));
@@ -230,7 +236,9 @@ final class StopSession {
         }
     }
 
-    /** Runs idempotent requests, again while their outcome is unknown. After an interrupt it tries once. */
+    /**
+     * Runs idempotent requests, retrying while their outcome is unknown. After an interrupt it makes only one attempt.
+     */
     <T> T call(final Function<BlockingOperator, T> requests) {
         final long startNs = System.nanoTime();
         while (true) {
@@ -257,7 +265,7 @@ final class StopSession {
     void pause(final long ms) {
         final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
         do {
-            // Clears the flag, which would close the connection that the cleanup needs.
+            // Clears the interrupt flag, which would otherwise close the connection that the cleanup needs.
             isInterrupted |= Thread.interrupted() || !running.goesOn();
             if (isInterrupted) {
                 throw new ToolException("interrupted");

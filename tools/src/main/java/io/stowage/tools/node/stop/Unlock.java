@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Ends a hold, or breaks the stop lock. */
+/** {@code stowage node unlock}: releases or breaks the stop lock, and ends the maintenance that it holds. */
 @Command(
         name = "unlock",
         description = "Release the stop lock of 'may-stop --hold' or 'roll', and end the maintenance that it holds.")
@@ -33,7 +33,7 @@ public final class Unlock extends ActionCommand {
                     "Break the lock regardless of its holder, for example after a killed command. This stops a running roll.")
     private boolean isForced;
 
-    /** The lock, which must have this id. */
+    /** Returns the current lock, and throws unless it has the given ID. */
     static StopLock find(final Optional<StopLock> lock, final String id) {
         return lock.filter(held -> StopSession.id(held.owner()).equalsIgnoreCase(id.strip()))
                 .orElseThrow(() -> new ToolException("lock " + id + " has ended, or never existed; "
