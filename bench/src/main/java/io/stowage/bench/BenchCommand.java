@@ -5,7 +5,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code bench}: the parent of the benchmarks. */
+/** The {@code bench} command, whose subcommands are the benchmarks. */
 @Command(
         name = "bench",
         description = "Run benchmarks. Each one measures its baseline in the same run.",

@@ -9,7 +9,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** The program behind {@code stowage bench}. */
+/** The entry point of {@code stowage bench}. */
 @Command(
         name = "stowage",
         scope = ScopeType.INHERIT,
@@ -38,8 +38,8 @@ public final class BenchMain implements Runnable {
     /**
      * Runs one benchmark.
      *
-     * @param args the command line, from {@code bench} on.
-     * @return 0 done, 1 failed, 2 wrong usage.
+     * @param args the command line, starting with {@code bench}.
+     * @return 0 on success, 1 on failure and 2 for a usage error.
      */
     public static int run(final PrintWriter out, final PrintWriter err, final String... args) {
         return new CommandLine(new BenchMain())

@@ -9,7 +9,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The command of one benchmark: it measures, prints the report as text or JSON, and fails where the report has. */
+/**
+ * The base class of benchmark commands. It runs the measurement, prints the report as text or JSON, and returns status
+ * 1 if the report shows a failure.
+ */
 abstract class BenchmarkCommand<R extends Report> implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -19,7 +22,10 @@ abstract class BenchmarkCommand<R extends Report> implements Callable<Integer> {
 
     abstract R measure(PrintStream progress);
 
-    /** Writes what else was asked for. The report is printed by then, so that it is not lost if this fails. */
+    /**
+     * Writes additional output, such as charts. It runs after the report is printed, so that a failure does not lose
+     * the results.
+     */
     void afterPrinting(final R report) {}
 
     @Override

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench cluster}: a cluster on loopback, against an echo on Aeron Cluster. */
+/** {@code bench cluster}: compares a cluster on loopback with an Aeron Cluster echo service. */
 @Command(
         name = "cluster",
         description =

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench commands}: what a person at a terminal waits. */
+/** {@code bench commands}: measures the run time of CLI commands. */
 @Command(
         name = "commands",
         description =

@@ -7,7 +7,7 @@ import java.io.PrintStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench endurance}: one engine under a long and varied load. */
+/** {@code bench endurance}: runs one engine under a long and varied load. */
 @Command(
         name = "endurance",
         description =

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench failover}: time without service after the leader's death, beside etcd, and a soak test for needless elections. */
+/**
+ * {@code bench failover}: compares the downtime after a leader failure with etcd's, or counts needless elections in a
+ * soak test.
+ */
 @Command(
         name = "failover",
         description =

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench fleet}: what thousands of chunk daemons cost a server, with extent managers beside them. */
+/**
+ * {@code bench fleet}: measures a server's resource use with thousands of chunk daemons and, optionally, extent
+ * managers.
+ */
 @Command(
         name = "fleet",
         description =
@@ -19,7 +22,7 @@ final class FleetCommand extends BenchmarkCommand<FleetReport> {
     private static final int QUICK_CHUNKS = 100;
     private static final int QUICK_MANAGERS = 10;
 
-    /** Longer than the pause between two keepalives. */
+    /** Longer than the keepalive interval. */
     private static final int QUICK_SECONDS = 3;
 
     @Option(names = "--quick", description = "Smoke test: 100 daemons and 10 extent managers.")

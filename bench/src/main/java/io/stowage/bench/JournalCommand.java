@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench journal}: appending and group commit beside their floors. */
+/** {@code bench journal}: compares journal appends and group commit with their baselines. */
 @Command(
         name = "journal",
         description =

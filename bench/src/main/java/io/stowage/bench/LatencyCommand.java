@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench latency}: how long an allocation takes while a cluster goes through its usual events. */
+/** {@code bench latency}: measures allocation latency during rebuilds, balance, snapshots and leader changes. */
 @Command(
         name = "latency",
         description =

@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench load}: a server over Aeron IPC with its journal on, against an echo of the same bytes. */
+/**
+ * {@code bench load}: compares a journaling server with an echo. Options compare transports or other systems instead.
+ */
 @Command(name = "load", description = "Compare a journaling server over Aeron IPC with an echo of the same bytes.")
 final class LoadCommand extends BenchmarkCommand<Report> {
     private static final int SECONDS = 30;

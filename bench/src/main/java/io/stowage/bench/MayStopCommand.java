@@ -8,7 +8,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench may-stop}: how long a keeper takes to answer a stop check, and the longest poll meanwhile. */
+/** {@code bench may-stop}: measures how long a keeper takes to answer a stop check, and its longest poll. */
 @Command(
         name = "may-stop",
         description = "Time until a keeper has answered a stop check, and its longest poll, by the size of its table.")

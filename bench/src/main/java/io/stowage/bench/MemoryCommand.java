@@ -6,7 +6,7 @@ import java.io.PrintStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench memory}: what the engine takes. */
+/** {@code bench memory}: measures the engine's memory use and its start from a snapshot. */
 @Command(
         name = "memory",
         description =

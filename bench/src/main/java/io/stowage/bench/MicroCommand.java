@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench micro}: the inner parts under JMH. */
+/** {@code bench micro}: runs the JMH benchmarks of the engine and the codecs. */
 @Command(
         name = "micro",
         description =

@@ -6,7 +6,7 @@ import java.io.PrintStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench network}: who is taken for poorly connected. */
+/** {@code bench network}: checks which nodes are isolated under simulated network faults. */
 @Command(
         name = "network",
         description =

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench peers}: the table of the README. */
+/** {@code bench peers}: produces the README's comparison with HDFS, Ozone and Ceph. */
 @Command(
         name = "peers",
         description =

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench placement}: where segments go, beside the policies of other systems. */
+/** {@code bench placement}: compares Stowage's placement with other systems' policies. */
 @Command(
         name = "placement",
         description = "Compare the time, garbage and evenness of placement decisions with Ozone, HDFS and CRUSH.")

@@ -6,7 +6,7 @@ import java.io.PrintStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench rebalance}: what balance and drains move, and whether their ends can be foretold. */
+/** {@code bench rebalance}: measures the data moved by balance and drains, and the accuracy of their time estimates. */
 @Command(
         name = "rebalance",
         description =

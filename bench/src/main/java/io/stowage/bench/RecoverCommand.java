@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench recover}: how long lost data stays at risk. */
+/** {@code bench recover}: measures the time to restore redundancy after chunks are lost. */
 @Command(
         name = "recover",
         description =

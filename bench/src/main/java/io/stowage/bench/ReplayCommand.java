@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench replay}: replay of a journal beside reading it. */
+/** {@code bench replay}: compares replaying a journal with only reading it. */
 @Command(name = "replay", description = "Compare journal replay with only reading the journal.")
 final class ReplayCommand extends BenchmarkCommand<ReplayReport> {
     private static final int ROUNDS = 5;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench snapshot}: what a server under load notices of its snapshots. */
+/** {@code bench snapshot}: measures how background snapshots affect a server under load. */
 @Command(
         name = "snapshot",
         description =

@@ -7,7 +7,7 @@ import java.io.PrintStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench space}: each change of the accounting in a small and in a large cluster. */
+/** {@code bench space}: times each space accounting operation in a small and a large cluster. */
 @Command(
         name = "space",
         description =

@@ -1,8 +1,6 @@
 /**
- * Benchmarks, each with its floor in the same run: {@code stowage bench micro} and {@code stowage bench load}.
- *
- * <p>{@code micro} holds the parts under JMH, {@code load} the server as a whole, {@code fleet} the cluster that both run on.
- * Each benchmark is a {@code BenchmarkCommand} that returns a {@link io.stowage.bench.output.Report}. Nothing of this module is ever shipped.
+ * The subcommands of {@code stowage bench}. Each is a {@code BenchmarkCommand} that runs a benchmark from a subpackage,
+ * and returns a {@link io.stowage.bench.output.Report}. This module is not part of the distribution.
  */
 @NullMarked
 package io.stowage.bench;

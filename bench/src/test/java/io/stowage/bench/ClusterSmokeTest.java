@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Two clusters of real processes answer everything, also over the death of a leader; how fast anything is, is not looked at. */
+/** Runs the cluster benchmark with real processes, including a leader kill. Timings are not checked. */
 @Tag("long")
 class ClusterSmokeTest {
     @Test

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** The load runs, is varied, and leaves a state that is right; the long run is a command. */
+/** Checks that a short endurance run produces varied results and a correct state. */
 class EnduranceSmokeTest {
     @Test
     void shouldHoldMemoryAndTruthUnderAVariedLoad() {

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Some chunk daemons are served, also by the server that follows a killed one. */
+/** Checks that a small fleet connects, and reconnects after the server is killed and restarted. */
 @Tag("slow")
 class FleetSmokeTest {
     @Test

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The benchmarks of journal, replay and memory run, and their figures are there; how fast anything is, is not looked at. */
+/** Checks that the journal, replay and memory benchmarks produce results. Timings are not checked. */
 class JournalSmokeTest {
     @Test
     void shouldReportAppendsAndCommitsBesideTheirFloors(@TempDir final Path directory) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Real members go through all events. Timings are not checked. */
+/** Runs the latency benchmark's events on real members. Timings are not checked. */
 class LatencySmokeTest {
     @Test
     @Tag("long")

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Server and echo answer everything and their figures are there; how fast anything is, is not looked at. */
+/** Checks that the load benchmark produces results for the server and the echo. Timings are not checked. */
 class LoadSmokeTest {
     @Test
     void shouldReportRatiosAndFiguresOfServerAndEcho(@TempDir final Path directory) {

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** A real keeper answers stop checks at a real server as a walk over its table does. */
+/** Checks that a real keeper's stop check answers match a full scan of its table. */
 @Tag("slow")
 class MayStopSmokeTest {
     @Test

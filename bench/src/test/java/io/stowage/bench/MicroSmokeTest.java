@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** The benchmarks run and their figures are there; how fast anything is, is not looked at. */
+/** Checks that the JMH benchmarks run without garbage. Timings are not checked. */
 @Tag("slow")
 class MicroSmokeTest {
     @Test

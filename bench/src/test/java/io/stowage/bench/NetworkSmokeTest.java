@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Poor nodes are found, and no other one is isolated. */
+/** Checks that exactly the nodes with a degraded network are isolated. */
 class NetworkSmokeTest {
     @Test
     void shouldIsolateThePoorNodesAlone() {

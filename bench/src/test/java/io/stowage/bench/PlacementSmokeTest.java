@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The placement is timed, filled and asked, alone; how fast or even it is, is not looked at. */
+/** Runs the placement benchmark without peers. Speed and evenness are not checked. */
 class PlacementSmokeTest {
     @Test
     @Tag("long")

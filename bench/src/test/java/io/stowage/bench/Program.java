@@ -5,11 +5,7 @@ import java.io.StringWriter;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * One run of the program.
- *
- * @param status of the exit.
- */
+/** The exit status and output of one in-process run of {@code stowage bench}. */
 record Program(int status, String out, String err) {
     static Program run(final String... args) {
         final StringWriter out = new StringWriter();

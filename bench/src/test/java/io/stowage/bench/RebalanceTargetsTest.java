@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** The figures that are the same on every machine keep their targets. Where the page of the benchmarks tells of a miss, they get no worse. */
+/** Checks that the deterministic balance results meet their targets, and that documented misses get no worse. */
 class RebalanceTargetsTest {
     @Test
     @Tag("slow")

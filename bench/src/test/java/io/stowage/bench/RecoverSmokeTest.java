@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Small losses are rebuilt whole, within the slots, and never faster than possible. */
+/** Checks that small losses are fully rebuilt within the slot limits, and no faster than the lower bound allows. */
 class RecoverSmokeTest {
     @Test
     void shouldRebuildEveryLoss() {
@@ -18,7 +18,7 @@ class RecoverSmokeTest {
                     .as(result.toString())
                     .isBetween(1, result.get("slots").asInt());
             for (final JsonNode time : result.get("time")) {
-                // a copy may be shorter than its mean by a fifth
+                // A copy may be 20 % faster than the mean.
                 assertThat(time.asDouble()).as(result.toString()).isBetween(0.8, 100.0);
             }
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** A server answers while a snapshot of it is made; how long it stands still, is not looked at. */
+/** Checks that a server replies during a snapshot. The length of its pauses is not checked. */
 class SnapshotSmokeTest {
     @Test
     void shouldLoadAServerAloneAndBesideASnapshot() {

@@ -1,4 +1,4 @@
-/** Tests. */
+/** Tests of the benchmark commands. */
 @NullMarked
 package io.stowage.bench;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The check of prefetched placements, for clients other than the keeper. */
+/** Tests the query that checks prefetched placements, as a client other than the keeper would send it. */
 class PlacementCheckTest {
     private static ResultCode check(final EngineFixture fixture, final int width, final int... chunks) {
         final PlacementCheckQueryEncoder query = fixture.local

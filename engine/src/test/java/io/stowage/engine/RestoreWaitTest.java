@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class RestoreWaitTest {
     private EngineFixture fixture = restored(RulesLevel.NEWEST);
 
-    /** Extent managers 1 and 2 have reported before the backup, and 3 has only connected. */
+    /** Returns a restored engine in which extent managers 1 and 2 reported before the backup, and 3 only connected. */
     private static EngineFixture restored(final int level) {
         final EngineFixture fixture = new EngineFixture(level);
         fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);

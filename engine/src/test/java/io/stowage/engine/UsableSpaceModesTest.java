@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The modes follow the space that extents can use, not the raw size of a tier. */
+/**
+ * Tests that a pool's balance, sink and elevate modes follow the space that extents can use, not the raw size of a
+ * tier.
+ */
 class UsableSpaceModesTest {
     private static final int EM = 21;
     private static final int COLD = 0;
@@ -73,7 +76,7 @@ class UsableSpaceModesTest {
         }
     }
 
-    /** One node for each size, which is that of both tiers, in segments. */
+    /** Creates a pool with one node for each size. A size is a number of segments, and applies to both tiers. */
     private static EngineFixture pool(final int level, final int... sizes) {
         final EngineFixture pool = new EngineFixture(level);
         for (int id = 1; id <= sizes.length; id++) {

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 
-/** The side of the clients: a media driver and an Aeron client for the sessions of both systems. Single-threaded. */
+/** Opens sessions with the Stowage and echo clusters, over one media driver and Aeron client. Single-threaded. */
 public final class BenchClients implements AutoCloseable {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(120);
     private static final double FILL_SHARE = 0.5;
@@ -29,10 +29,10 @@ public final class BenchClients implements AutoCloseable {
     private int echoStreams;
 
     /**
-     * Starts the driver.
+     * Starts the media driver.
      *
-     * @param idle       what its thread does when there is nothing to do, and the clients' too.
-     * @param livenessNs silence after which the driver takes the other end for gone, nanoseconds.
+     * @param idle the idle strategy of the driver and the clients.
+     * @param livenessNs the time after which the driver disconnects an unresponsive peer.
      */
     public BenchClients(final IdleStrategyKind idle, final long livenessNs) {
         this.idle = idle;
@@ -55,7 +55,7 @@ public final class BenchClients implements AutoCloseable {
                 .errorHandler(thrownByTheCall -> {}));
     }
 
-    /** Registers and fills a fleet, and gives back the ids of its chunks. */
+    /** Registers a fleet, fills it halfway, and returns its chunk ids. */
     public int[] build(final BenchedCluster cluster, final FleetShape shape) {
         try (StowageClient operator = StowageClient.connect(session(cluster, Role.OPERATOR, 0))) {
             return new BenchFleet(new SessionCommander(operator, BenchedCluster.CLUSTER, idle.create()))
@@ -63,7 +63,7 @@ public final class BenchClients implements AutoCloseable {
         }
     }
 
-    /** Sends one keepalive for each chunk of a fleet that was built, unless it is stopped first. */
+    /** Sends one keepalive for each chunk of a registered fleet. Ends early if {@code isStopped} becomes true. */
     void keepAlive(final BenchedCluster cluster, final FleetShape shape, final BooleanSupplier isStopped) {
         try (StowageClient operator = StowageClient.connect(session(cluster, Role.OPERATOR, 0))) {
             final BenchFleet fleet =
@@ -74,23 +74,26 @@ public final class BenchClients implements AutoCloseable {
         }
     }
 
-    /** Has an extent manager report a thick and a thin row on each of some chunks; gives back how many were taken. */
+    /**
+     * Sends an extent manager's space report with a thick and a thin row per chunk, and returns the number of accepted
+     * rows.
+     */
     long report(final BenchedCluster cluster, final int id, final int[] chunks) {
         return ReportingManagers.report(session(cluster, Role.EXTENT_MANAGER, id), chunks, idle.create());
     }
 
-    /** A session of the SDK. */
+    /** Opens an SDK session with a Stowage cluster. */
     ClusterLink stowage(final BenchedCluster cluster, final Role role, final int sender) {
         return ClusterLink.of(StowageClient.connect(session(cluster, role, sender)));
     }
 
-    /** A session with the echo. */
+    /** Opens a session with an echo cluster. */
     ClusterLink echo(final BenchedCluster cluster) {
         echoStreams++;
         return new EchoSession(aeron, cluster.members(), echoStreams);
     }
 
-    /** Frames numbered from 1, whatever the sessions number themselves. */
+    /** Returns an encoder whose correlation ids start at 1, independently of the session's own. */
     static Frames frames(final Role role, final int sender) {
         return new Frames(BenchedCluster.CLUSTER, role, sender);
     }
@@ -100,7 +103,7 @@ public final class BenchClients implements AutoCloseable {
         CloseHelper.closeAll(aeron, driver);
     }
 
-    /** The settings of a session with a cluster. */
+    /** Returns the settings for a session with a cluster. */
     public SessionContext session(final BenchedCluster cluster, final Role role, final int sender) {
         return new SessionContext()
                 .aeron(aeron)

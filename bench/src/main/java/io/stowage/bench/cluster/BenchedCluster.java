@@ -30,7 +30,7 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.status.CountersReader;
 import org.jspecify.annotations.Nullable;
 
-/** The members of one system on loopback, each a process. Single-threaded, but for {@link #abandon}. */
+/** A Stowage or echo cluster on loopback, with one process per member. Single-threaded, except for {@link #abandon}. */
 public final class BenchedCluster implements AutoCloseable {
     static final UUID CLUSTER = new UUID(0xBE7C_0000_0000_4000L, 0x8000_0000_0000_5707L);
 
@@ -51,9 +51,9 @@ public final class BenchedCluster implements AutoCloseable {
     /**
      * Starts all members.
      *
-     * @param directory of all members; made.
-     * @param times     how long they wait for each other.
-     * @param replies   of the echo; null for Stowage.
+     * @param directory the parent of the members' directories; created if needed.
+     * @param times the members' timeouts.
+     * @param replies the echo's canned replies; null for Stowage.
      */
     public BenchedCluster(
             final MemberKind kind,
@@ -75,17 +75,17 @@ public final class BenchedCluster implements AutoCloseable {
         }
     }
 
-    /** All members, as {@code cluster.members} names them. */
+    /** Returns the member list in the format of {@code cluster.members}. */
     public String members() {
         return members;
     }
 
-    /** Where each member keeps what it has. */
+    /** Returns the members' data directories. */
     List<Path> directories() {
         return IntStream.range(0, options.members()).mapToObj(this::home).toList();
     }
 
-    /** Asks for a snapshot and waits for it: the leader takes it, the others refuse. */
+    /** Requests a snapshot and waits for it. Only the leader accepts the request; returns false if no member did. */
     public boolean takeSnapshot() {
         return directories().stream()
                 .anyMatch(member -> ClusterTool.snapshot(
@@ -93,24 +93,24 @@ public final class BenchedCluster implements AutoCloseable {
                         new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8)));
     }
 
-    /** The value of one of Aeron's counters in each member. */
+    /** Returns each member's value of an Aeron counter. */
     public LongStream counters(final int typeId) {
         return directories().stream().mapToLong(home -> counter(home, typeId));
     }
 
-    /** Holds all members at once, in the middle of whatever they do. */
+    /** Suspends all members with SIGSTOP. */
     void pause() {
         signal("STOP");
         isPaused = true;
     }
 
-    /** Lets all go on. */
+    /** Resumes all members with SIGCONT. */
     void resume() {
         signal("CONT");
         isPaused = false;
     }
 
-    /** Kills a member with SIGKILL, and returns when it is gone. */
+    /** Kills a member with SIGKILL, and waits for its exit. */
     public void kill(final int member) {
         processes.get(member).kill();
     }
@@ -119,18 +119,18 @@ public final class BenchedCluster implements AutoCloseable {
         processes.set(member, start(member));
     }
 
-    /** Fails where a member has ended. */
+    /** Throws if a member has exited. */
     void requireRunning() {
         processes.forEach(ServerProcess::requireRunning);
     }
 
-    /** Waits until every member is there, whatever it takes on a busy machine to start so many processes. */
+    /** Waits until all members have started. There is no timeout, because this can be slow on a busy machine. */
     public void awaitStarted() {
-        // The first answer of a member comes once it was launched.
+        // A member replies only after it has started.
         processes.forEach(ServerProcess::logPosition);
     }
 
-    /** Waits until every member knows as much of the log to be agreed on as the most knowing does now. */
+    /** Waits until every member has reached the highest current commit position. */
     public void awaitCaughtUp() {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         final long wanted = positions().max().orElseThrow();
@@ -143,7 +143,7 @@ public final class BenchedCluster implements AutoCloseable {
         }
     }
 
-    /** Kills whatever runs, from another thread. */
+    /** Kills all members. May be called from another thread. */
     public void abandon() {
         List.copyOf(processes).forEach(ServerProcess::abandon);
     }

@@ -23,9 +23,9 @@ import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of Stowage against an echo on Aeron Cluster, turn by turn: as many commands as go through, and one at a time. Both clusters live
- * through the whole run; the members of that which has no turn are held by SIGSTOP, for their idle threads would take the processors from
- * the other. Then the leaders of both are killed, with the timeouts that members have by default.
+ * Compares the throughput and round-trip time of a Stowage cluster with those of an Aeron Cluster echo service, in
+ * alternating turns. The cluster that is not being measured is suspended with SIGSTOP, so that its idle threads use no
+ * CPU. Failover and snapshot stalls are then measured with default timeouts.
  */
 public final class ClusterBenchmark {
     private static final int SETTLING_COMMANDS = 1_000;
@@ -47,15 +47,14 @@ public final class ClusterBenchmark {
     }
 
     /**
-     * Runs it, and leaves nothing behind, unless it failed: what the members said is kept then.
+     * Runs the benchmark. The members' files and logs are kept only if it fails.
      *
-     * @param progress told what goes on, a line a step.
-     * @throws BenchException if a command was refused, not answered, or a member ended.
+     * @throws BenchException if a command is refused or unanswered, or a member exits.
      */
     public static ClusterReport run(final ClusterOptions options, final PrintStream progress) {
         final Path directory = RunDirectory.newIn(options.directory());
         final ClusterBenchmark benchmark = new ClusterBenchmark(options, directory, progress);
-        // Members that are held must not stay behind where somebody cuts the run short.
+        // Suspended members must not survive an interrupted run.
         final Thread cleaner = new Thread(benchmark::abandon, "bench-cleaner");
         Runtime.getRuntime().addShutdownHook(cleaner);
         final ClusterReport report = benchmark.measure();
@@ -120,7 +119,7 @@ public final class ClusterBenchmark {
         }
     }
 
-    /** The first commands of a turn find cold caches and members that just woke up, and are not measured. */
+    /** Resumes a cluster and measures one turn. The first commands are not measured, because the caches are cold. */
     private Sample turn(final BenchedCluster cluster, final Traffic traffic, final Loop loop) {
         cluster.resume();
         Loop.send(traffic, SETTLING_COMMANDS, options.window());
@@ -129,7 +128,7 @@ public final class ClusterBenchmark {
         return sample;
     }
 
-    /** Of clusters that are new, for those before could not notice a death. */
+    /** Measures failover on new clusters, because the earlier ones have timeouts too long to detect a failure. */
     private List<ClusterReport.Outage> outages(final EchoReplies replies) {
         final List<ClusterReport.Outage> outages = new ArrayList<>();
         if (options.kills() == 0) {

@@ -5,12 +5,12 @@ import io.stowage.client.StowageClient;
 import io.stowage.client.frame.FrameHandler;
 import org.agrona.DirectBuffer;
 
-/** A session with a cluster, which outlives its leader. Single-threaded. */
+/** A cluster session that survives leader changes. Single-threaded. */
 interface ClusterLink extends Link {
-    /** Which member leads, as far as the session has heard. */
+    /** Returns the id of the last leader known to the session. */
     int leaderMember();
 
-    /** A session of the SDK. */
+    /** Wraps an SDK session. */
     static ClusterLink of(final StowageClient session) {
         final Link link = Link.of(session);
         return new ClusterLink() {

@@ -10,22 +10,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the clusters are loaded.
+ * Options of the cluster benchmark.
  *
- * @param members       of each cluster, 3 or 5.
- * @param seconds       of measurement in all, shared evenly by both systems and both kinds of load; warm-up comes on top.
- * @param rounds        in which the systems take turns; a turn is at most {@link #MAX_TURN_SECONDS}.
- * @param warmUpRounds  that are not measured.
- * @param window        commands in flight of the pipelined load.
- * @param chunks        of the fleet.
- * @param sync          what an acknowledged command survives: {@code BATCH} forces each write of the log in both systems.
- * @param journal       whether members of Stowage write their own journals beside the cluster's log.
- * @param idle          what all threads do when there is nothing to do.
- * @param kills         of leaders of each system.
- * @param snapshots     that a cluster of Stowage makes under load.
- * @param snapshotChunks chunks of that cluster.
- * @param memberOptions further options of the members' JVMs.
- * @param directory     that gets the members' folders; null: a temporary one. Deleted in the end in both cases.
+ * @param members the members per cluster, 3 or 5.
+ * @param seconds the total measurement time without warm-up, divided evenly among both systems and both workloads.
+ * @param rounds the number of measured rounds; a turn may last at most {@link #MAX_TURN_SECONDS}.
+ * @param window the commands in flight in the pipelined workload.
+ * @param sync the durability level; {@code BATCH} syncs each log write in both systems.
+ * @param journal whether Stowage's members write journals in addition to the replicated log.
+ * @param idle the idle strategy of all threads.
+ * @param kills the number of leaders to kill in each system.
+ * @param snapshots the number of snapshots that Stowage takes under load.
+ * @param snapshotChunks the fleet size for the snapshot measurement.
+ * @param memberOptions additional JVM options for the members.
+ * @param directory the parent of the run's directory, or null for the system's temporary directory.
  */
 public record ClusterOptions(
         int members,
@@ -42,7 +40,7 @@ public record ClusterOptions(
         int snapshotChunks,
         List<String> memberOptions,
         @Nullable Path directory) {
-    /** Longest turn: members that stand still for as long as others have theirs must not be taken for dead. */
+    /** The longest turn, which keeps suspended members well within their timeouts. */
     public static final int MAX_TURN_SECONDS = 1;
 
     private static final long TURNS_PER_ROUND = 4;
@@ -78,12 +76,12 @@ public record ClusterOptions(
                 members, 1, 1, 0, 1, chunks, SyncLevel.BATCH, true, idle, 0, 0, chunks, jvmOptions, null);
     }
 
-    /** Time of one turn, nanoseconds. */
+    /** Returns the duration of one turn. */
     public long turnNs() {
         return TimeUnit.SECONDS.toNanos(seconds) / (rounds * TURNS_PER_ROUND);
     }
 
-    /** Extent managers with rows on every chunk of the cluster that makes snapshots. */
+    /** Returns the number of extent managers that report on every chunk in the snapshot measurement. */
     public int extentManagers() {
         return EXTENT_MANAGERS;
     }

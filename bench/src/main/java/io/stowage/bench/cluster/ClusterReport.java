@@ -11,12 +11,11 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run showed.
+ * Results of the cluster benchmark.
  *
- * @param ratios  Stowage over the echo, which had the same machine at nearly the same time.
- * @param outages of both, without service after the leader was killed; empty where none was.
- * @param stall   of a cluster of Stowage that saved its state; null where it did not.
- * @param setup   under what conditions.
+ * @param ratios Stowage's figures divided by the echo's from the same rounds.
+ * @param outages each system's downtime after leader kills; empty if no leader was killed.
+ * @param stall the waits during snapshots; null if none was taken.
  */
 public record ClusterReport(
         List<LoadReport.Ratio> ratios,
@@ -29,11 +28,10 @@ public record ClusterReport(
     private static final double NS_PER_MILLI = 1_000_000.0;
 
     /**
-     * Time from a kill of the leader to the next answer in the same session.
+     * The distribution of the downtime after a leader change, until the next reply.
      *
-     * @param of                the system.
-     * @param p90Ns             90th percentile, nanoseconds.
-     * @param electionTimeoutNs silence of the leader after which the others elect, nanoseconds.
+     * @param of the system's name.
+     * @param electionTimeoutNs the time without a leader heartbeat after which an election starts.
      */
     public record Outage(String of, int kills, long minNs, long p50Ns, long p90Ns, long maxNs, long electionTimeoutNs) {
         static Outage of(final String system, final long[] timesNs, final long electionTimeoutNs) {
@@ -48,45 +46,32 @@ public record ClusterReport(
                     electionTimeoutNs);
         }
 
-        /** The median by the silence after which the others elect. */
+        /** Returns the median downtime divided by the election timeout. */
         double medianShare() {
             return p50Ns / (double) electionTimeoutNs;
         }
 
-        /** The least value that so many of a hundred do not exceed. */
+        /** Returns a percentile by the nearest-rank method. */
         private static long percentile(final long[] sorted, final int percent) {
             return sorted[Math.max(0, (sorted.length * percent + 99) / 100 - 1)];
         }
     }
 
     /**
-     * Longest time from the moment at which a command was due to its answer.
+     * The longest command latencies with and without snapshots, measured from when each command was due.
      *
-     * @param snapshots of the whole cluster.
-     * @param chunks    of the fleet.
-     * @param spaceRows that were reported.
-     * @param aloneNs   without a snapshot, nanoseconds.
-     * @param medianNs  beside a snapshot, the median of all, nanoseconds.
-     * @param longestNs beside any, nanoseconds.
+     * @param aloneNs the longest latency without a snapshot.
+     * @param medianNs the median, over all snapshots, of the longest latency during each.
+     * @param longestNs the longest latency during any snapshot.
      */
     public record Stall(int snapshots, int chunks, long spaceRows, long aloneNs, long medianNs, long longestNs) {}
 
     /**
-     * The conditions.
+     * The conditions of the run. Byte counts are message lengths.
      *
-     * @param members           of each cluster.
-     * @param sync              what an acknowledged command survived.
-     * @param journal           whether members of Stowage wrote journals beside the log.
-     * @param idleStrategy      of all threads.
-     * @param reserveBytes      length of a reservation, bytes.
-     * @param reserveReplyBytes length of its reply, bytes.
-     * @param freeBytes         length of a free, bytes.
-     * @param freeReplyBytes    length of its reply, bytes.
-     * @param chunks            of the fleet.
-     * @param window            commands in flight of the pipelined load.
-     * @param rounds            in which both took turns.
-     * @param turnMillis        time of a turn, milliseconds.
-     * @param loadAverageAtTheEnd processes that ran or wanted to.
+     * @param sync the durability level.
+     * @param journal whether Stowage's members wrote journals in addition to the replicated log.
+     * @param window the commands in flight in the pipelined workload.
      */
     public record Setup(
             int members,

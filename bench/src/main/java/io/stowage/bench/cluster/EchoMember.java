@@ -16,9 +16,9 @@ import java.nio.file.Path;
 import org.agrona.ErrorHandler;
 
 /**
- * A member of the echo: media driver, archive, consensus module and service container set as Stowage's {@code MemberAssembly} sets
- * them, from the same settings. It has no authenticator, and answers over Aeron Cluster's own publications, with terms as long as those of
- * Stowage.
+ * A member of the echo cluster. Its Aeron components are configured as in Stowage's {@code MemberAssembly}, from the
+ * same settings. It has no authenticator, and replies over Aeron Cluster's own publications, with Stowage's term
+ * lengths.
  */
 final class EchoMember implements AutoCloseable {
     private static final String MARK_DIRECTORY = "marks";
@@ -113,7 +113,10 @@ final class EchoMember implements AutoCloseable {
         return ctx.directory().resolve(name).toFile();
     }
 
-    /** Beside the driver's files, which a start deletes: a member that was killed is not taken for alive. */
+    /**
+     * Returns a mark file directory inside the driver's directory. That is deleted at start, so a killed member does
+     * not appear to be still running.
+     */
     private File markFiles() {
         return Path.of(ctx.media().aeronDirectoryName(), MARK_DIRECTORY).toFile();
     }

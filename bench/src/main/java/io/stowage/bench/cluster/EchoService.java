@@ -17,8 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a cluster costs without anything in it: each message is answered by the bytes that Stowage answered to one of its kind, with the
- * correlation id of the request. It keeps no state. Belongs to the thread of Aeron's service container.
+ * The baseline for a cluster: a stateless service that answers each request with a recorded Stowage reply and the
+ * request's correlation id. Runs on the service container's thread.
  */
 final class EchoService implements ClusteredService {
     private static final int MAX_REPLY_LENGTH = 64 << 10;
@@ -52,7 +52,7 @@ final class EchoService implements ClusteredService {
             final Header header) {
         final int replyLength = replies.copyTo(reply, buffer, offset);
         long result = session.offer(reply, 0, replyLength);
-        // A client that is gone is not waited for.
+        // Retry only transient failures, not a disconnected client.
         while (result == Publication.BACK_PRESSURED || result == Publication.ADMIN_ACTION) {
             Objects.requireNonNull(idle).idle();
             result = session.offer(reply, 0, replyLength);

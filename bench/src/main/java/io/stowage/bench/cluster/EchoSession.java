@@ -12,7 +12,10 @@ import io.stowage.client.frame.FrameHandler;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
-/** The client's end of the echo: Aeron Cluster's own client on channels like those of {@link io.stowage.client.StowageClient}. */
+/**
+ * A session with the echo cluster. It uses Aeron Cluster's own client, on channels like those of
+ * {@link io.stowage.client.StowageClient}.
+ */
 final class EchoSession implements ClusterLink, ControlledEgressListener {
     private static final String INGRESS_CHANNEL = "aeron:udp?term-length=8m";
     private static final String EGRESS_CHANNEL = "aeron:udp?endpoint=127.0.0.1:0";

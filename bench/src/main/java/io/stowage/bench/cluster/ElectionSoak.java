@@ -89,7 +89,10 @@ final class ElectionSoak {
                 loadAverages.getMax());
     }
 
-    /** Commands in flight are lost with their leader, so the load starts over in a new session. */
+    /**
+     * Runs the load until the time is up or the leadership term changes. Commands in flight are lost with their leader,
+     * so each term needs a new session.
+     */
     private void loadOneTerm() {
         final long term = term();
         try (ClusterLink link = clients.stowage(cluster, Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM)) {

@@ -25,9 +25,12 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Members of etcd at its defaults, on loopback, each a process. Single-threaded, but for {@link #close}. */
+/**
+ * An etcd cluster with default settings on loopback, with one process per member. Single-threaded, except for
+ * {@link #close}.
+ */
 final class EtcdCluster implements AutoCloseable {
-    /** The default of etcd; each follower waits between one and two times as long. */
+    /** etcd's default election timeout. Each follower waits between one and two times this long. */
     static final long ELECTION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(120);
@@ -47,7 +50,7 @@ final class EtcdCluster implements AutoCloseable {
             .proxy(HttpClient.Builder.NO_PROXY)
             .build();
 
-    /** Starts nothing yet. */
+    /** Chooses the ports without starting any member. */
     EtcdCluster(final Path program, final Path directory, final int members) {
         this.program = program;
         this.directory = directory;
@@ -55,7 +58,7 @@ final class EtcdCluster implements AutoCloseable {
         firstPort = Ports.inARow(2 * members);
     }
 
-    /** The program, if it is on the path. */
+    /** Returns the etcd executable, if it is on the PATH. */
     static Optional<Path> installed() {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .filter(entry -> !entry.isEmpty())
@@ -64,13 +67,13 @@ final class EtcdCluster implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Starts all members and waits for a leader. The version of etcd. */
+    /** Starts all members, waits for a leader, and returns the etcd version. */
     String start() {
         IntStream.range(0, members).forEach(this::start);
         return status(awaitLeader()).path("version").asString("");
     }
 
-    /** Kills the leader, and restarts it afterwards. Nanoseconds from the kill to the first write that succeeds. */
+    /** Kills the leader and later restarts it. Returns the nanoseconds from the kill to the first successful write. */
     long killLeader() {
         final int first = awaitLeader();
         for (int i = 0; i < WRITES_BETWEEN; i++) {
@@ -125,7 +128,7 @@ final class EtcdCluster implements AutoCloseable {
         LockSupport.parkNanos(Outages.RESEND_NS);
     }
 
-    /** Empty if the member does not answer. */
+    /** Returns a member's status, or an empty object if it does not reply. */
     private JsonNode status(final int member) {
         if (!process(member).isAlive()) {
             throw new BenchException("member " + member + " of etcd has ended; see " + log(member));
@@ -165,7 +168,7 @@ final class EtcdCluster implements AutoCloseable {
                                         .collect(Collectors.joining(",")))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log(member).toFile()));
-        // These variables would change its defaults.
+        // These variables would override etcd's defaults.
         builder.environment()
                 .keySet()
                 .removeIf(name -> name.startsWith("ETCD_") && !name.equals("ETCD_UNSUPPORTED_ARCH"));

@@ -15,7 +15,10 @@ import java.util.function.ToLongFunction;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
-/** Kills the leaders of Stowage and of etcd in turn, both with their default timeouts, and checks that those cause no needless elections. */
+/**
+ * Measures the failover of Stowage and etcd with their default timeouts. A soak test checks that Stowage's timeouts
+ * cause no needless elections.
+ */
 public final class FailoverBenchmark {
     private static final MemberTimes TIMES = MemberTimes.DEFAULT;
     private static final int CHUNKS = 1_000;
@@ -35,7 +38,7 @@ public final class FailoverBenchmark {
         this.progress = progress;
     }
 
-    /** Runs it. The members' files and logs are kept only if it fails. */
+    /** Runs the benchmark. The members' files and logs are kept only if it fails. */
     public static FailoverReport run(final FailoverOptions options, final PrintStream progress) {
         final FailoverBenchmark benchmark = new FailoverBenchmark(options, progress);
         final Thread cleaner = new Thread(() -> benchmark.cleanUps.forEach(Runnable::run), "bench-cleaner");
@@ -107,7 +110,7 @@ public final class FailoverBenchmark {
         outages.add(ClusterReport.Outage.of(FailoverReport.HAND_OVER, timesNs, TIMES.electionTimeoutNs()));
     }
 
-    /** Each round has its own session, because nothing polls one during etcd's turn. */
+    /** Runs one round in a new session, because a session would not be polled while etcd is measured. */
     private long inSession(
             final BenchedCluster cluster, final BenchClients clients, final ToLongFunction<Outages> round) {
         try (ClusterLink link = clients.stowage(cluster, Role.OPERATOR, 0)) {

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Options of the failover benchmark.
  *
- * @param kills           of leaders of each system.
- * @param handOvers       planned changes of Stowage's leader.
- * @param soakSeconds     duration of the soak test; 0: none.
- * @param busyThreads     that compete for the processors during the soak test.
- * @param snapshotSeconds between the snapshots of the soak test.
- * @param chunks          of the fleet in the soak test.
- * @param directory       for the members' files; null: a temporary one.
+ * @param kills the number of leaders to kill in each system.
+ * @param handOvers the number of planned leader changes in Stowage.
+ * @param soakSeconds the duration of the soak test; 0 skips it.
+ * @param busyThreads the number of threads that compete for CPU during the soak test.
+ * @param snapshotSeconds the snapshot interval in the soak test.
+ * @param chunks the fleet size in the soak test.
+ * @param directory the parent of the run's directory, or null for the system's temporary directory.
  */
 public record FailoverOptions(
         int members,
@@ -43,7 +43,7 @@ public record FailoverOptions(
         }
     }
 
-    /** Members that force each write to disk, as etcd does. */
+    /** Returns options for members that force each write to disk, as etcd does. */
     ClusterOptions cluster() {
         return ClusterOptions.durable(members, chunks, memberOptions);
     }

@@ -32,10 +32,10 @@ public record FailoverReport(
     /**
      * Results of the soak test.
      *
-     * @param needlessElections leadership terms that began, although no member failed.
-     * @param memberTimeouts    times that a member gave up its leader or its followers. One follower alone causes no election.
-     * @param longestStallNs    longest duty cycle of a member's consensus thread since its start.
-     * @param longestWaitNs     of a command that was answered.
+     * @param needlessElections leadership terms that began although no member failed.
+     * @param memberTimeouts how often any member entered an election. A single follower doing so starts no new term.
+     * @param longestStallNs the longest duty cycle of a member's consensus thread since its start.
+     * @param longestWaitNs the longest latency of an answered command.
      */
     public record Soak(
             int seconds,

@@ -2,12 +2,12 @@ package io.stowage.bench.cluster;
 
 import java.util.Locale;
 
-/** What a cluster is made of. */
+/** The service that a benchmark cluster runs. */
 public enum MemberKind {
     /** Members of Stowage. */
     STOWAGE,
 
-    /** The floor: a service of Aeron Cluster that answers and does nothing else. */
+    /** The baseline: an Aeron Cluster service that only replies. */
     ECHO;
 
     @Override

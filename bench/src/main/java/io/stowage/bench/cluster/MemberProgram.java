@@ -4,16 +4,16 @@ import io.stowage.bench.harness.ServerProcess;
 import io.stowage.server.cluster.ClusterMember;
 
 /**
- * A member as a process of its own. A line on standard input asks how far the log is agreed on, and is answered on standard output; the end
- * of standard input ends the member, so that none outlives the benchmark.
+ * The main class of a member's child process. It replies to each input line with its commit position, and exits at the
+ * end of its input.
  */
 final class MemberProgram {
-    /** Status of a member that ended by itself. */
+    /** The exit status of a member that terminated unexpectedly. */
     static final int ENDED_BY_ITSELF = 3;
 
     private MemberProgram() {}
 
-    /** Runs a member; the argument is that of {@link MemberSettings#json}. */
+    /** Runs a member. The only argument is the result of {@link MemberSettings#json}. */
     public static void main(final String[] args) {
         final MemberSettings settings = MemberSettings.parse(args[0]);
         switch (settings.kind()) {
@@ -23,7 +23,9 @@ final class MemberProgram {
         }
     }
 
-    /** What is left of such a member is looked at by nobody; its log says why. */
+    /**
+     * Halts the process when the member terminates unexpectedly. Its state is not needed, and its log gives the cause.
+     */
     static void endedByItself() {
         Runtime.getRuntime().halt(ENDED_BY_ITSELF);
     }

@@ -15,19 +15,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What a member's process is told, as JSON in its one argument.
+ * The settings of a member process, passed to it as one JSON argument.
  *
- * @param kind      what it runs.
- * @param member    which one it is.
- * @param members   all of them, as {@code cluster.members} names them.
- * @param directory of this member.
- * @param limits    of its engine.
- * @param sync      what an acknowledged command survives.
- * @param journal   whether a member of Stowage writes a journal of its own.
- * @param idle      what all threads do when there is nothing to do.
- * @param times     how long members wait for each other.
- * @param reserved  what the echo answers to a reservation, in hexadecimal digits.
- * @param freed     what it answers to anything else.
+ * @param member this member's id.
+ * @param members all members, in the format of {@code cluster.members}.
+ * @param journal whether a Stowage member writes its own journal.
+ * @param times the member's timeouts.
+ * @param reserved the echo's reply to a reservation, in hexadecimal.
+ * @param freed the echo's reply to any other request, in hexadecimal.
  */
 public record MemberSettings(
         MemberKind kind,
@@ -58,7 +53,10 @@ public record MemberSettings(
         return JSON.writeValueAsString(this);
     }
 
-    /** Settings of a member of Stowage; the echo takes from them what it has too. Snapshots are made only when they are measured. */
+    /**
+     * Returns the context of a Stowage member, from which the echo also takes its settings. Automatic snapshots are
+     * off.
+     */
     ClusterMemberContext context() {
         final ClusterMemberContext context = new ClusterMemberContext()
                 .directory(Path.of(directory))
@@ -71,7 +69,7 @@ public record MemberSettings(
                 .snapshots(new SnapshotSettings(0, 1, 0, 0))
                 .idleStrategy(idle)
                 .terminationHook(MemberProgram::endedByItself);
-        // As by default in `stowage serve`: on loopback, with the number of the member's UDP port.
+        // As in `stowage serve`, the admin listener is on loopback, with the same number as the member's UDP port.
         context.admin(
                 new AdminSettings("localhost", context.members().member(member).port(), "bench"));
         context.elections()

@@ -4,24 +4,24 @@ import io.stowage.server.config.Key;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long members wait for each other.
+ * The timeouts of cluster members.
  *
- * @param electionTimeoutNs  silence of the leader after which the others elect, nanoseconds.
- * @param candidateTimeoutNs time that a candidate waits for the others, nanoseconds.
- * @param livenessNs         silence after which drivers, their clients and sessions are taken for dead, nanoseconds.
+ * @param electionTimeoutNs the time without a leader heartbeat after which an election starts.
+ * @param candidateTimeoutNs the time that a candidate waits for votes.
+ * @param livenessNs the time after which unresponsive drivers, clients and sessions are disconnected.
  */
 public record MemberTimes(long electionTimeoutNs, long candidateTimeoutNs, long livenessNs) {
-    /** As members have them by default: a death is noticed. */
+    /** The production defaults. */
     public static final MemberTimes DEFAULT = new MemberTimes(
             Key.CLUSTER_ELECTION_TIMEOUT.defaultNumber(),
             Key.CLUSTER_CANDIDATE_TIMEOUT.defaultNumber(),
             Key.MEDIA_LIVENESS_TIMEOUT.defaultNumber());
 
-    /** For members that stand still while the others have their turn: nobody may take that for death. */
+    /** Long timeouts for members that are suspended while the other cluster is measured. */
     static final MemberTimes OF_TURNS =
             new MemberTimes(TimeUnit.SECONDS.toNanos(60), TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(120));
 
-    /** What a start without the rest waits for, at least twice the election timeout. */
+    /** Returns how long a starting member waits for the others: at least twice the election timeout. */
     long startupCanvassTimeoutNs() {
         return Math.max(TimeUnit.SECONDS.toNanos(20), 2 * electionTimeoutNs);
     }

@@ -16,8 +16,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Kills the leader of a cluster, again and again, and measures how long one session is without service: from the kill to the first
- * answer to a command that was sent after it. Commands are repeated while they are not answered. Single-threaded.
+ * Measures one session's downtime during leader changes. For a kill, that is the time until the first reply to a
+ * command sent after it. Unanswered commands are resent. Single-threaded.
  */
 final class Outages {
     static final long RESEND_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -38,14 +38,16 @@ final class Outages {
     private final FrameHandler handler = this::onFrame;
     private long answered;
 
-    /** For a session. */
     Outages(final BenchedCluster cluster, final ClusterLink link, final IdleStrategy idle) {
         this.cluster = cluster;
         this.link = link;
         this.idle = idle;
     }
 
-    /** Kills so many leaders; each is started again, and has the whole log, before the next. Nanoseconds without service. */
+    /**
+     * Kills the leader repeatedly, and returns each downtime in nanoseconds. The killed member restarts and catches up
+     * before the next kill.
+     */
     long[] run(final int kills, final PrintStream progress) {
         final long[] outagesNs = new long[kills];
         for (int kill = 0; kill < kills; kill++) {
@@ -63,7 +65,7 @@ final class Outages {
         return outagesNs;
     }
 
-    /** Has the leader hand over while commands go on. The longest time between two answers, nanoseconds. */
+    /** Requests a hand-over while sending commands, and returns the longest gap between replies in nanoseconds. */
     long handOver(final PrintStream progress) {
         answer(COMMANDS_BETWEEN);
         awaitCaughtUp();
@@ -84,7 +86,9 @@ final class Outages {
         return longestNs;
     }
 
-    /** Keeps the session meanwhile: on a busy machine a member may take longer to start than a session may be silent. */
+    /**
+     * Polls the session while the members catch up, because a restart on a busy machine may exceed the session timeout.
+     */
     private void awaitCaughtUp() {
         final CompletableFuture<Void> caughtUp = CompletableFuture.runAsync(cluster::awaitCaughtUp);
         while (!caughtUp.isDone()) {
@@ -97,11 +101,11 @@ final class Outages {
         }
     }
 
-    /** Has new commands answered, one after the other. */
+    /** Sends commands one at a time, and waits for each reply. */
     private void answer(final int commands) {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         for (int i = 0; i < commands; i++) {
-            // What was sent before this moment does not count, even if it is answered yet.
+            // Late replies to earlier commands do not count.
             final long before = frames.correlationId();
             while (answered <= before) {
                 offer(frames.configure(buffer, ConfigKey.CHUNK_SESSION_TIMEOUT_MS, SETTING_MS), deadlineNs);

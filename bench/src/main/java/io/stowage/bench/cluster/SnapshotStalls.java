@@ -13,7 +13,8 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a cluster answers nothing while its members save their state: Aeron Cluster has each member do that between two commands. Single-threaded.
+ * Measures how long commands wait during a cluster snapshot. Aeron Cluster takes it between two commands, so the
+ * members process none meanwhile. Single-threaded.
  */
 final class SnapshotStalls {
     private static final int COMMANDS_PER_SECOND = 1_000;
@@ -29,7 +30,7 @@ final class SnapshotStalls {
         this.traffic = traffic;
     }
 
-    /** Fills a cluster with a fleet and the reports of many extent managers, and has it save its state. */
+    /** Fills the cluster with chunks and space reports, then measures latency with and without snapshots. */
     static ClusterReport.Stall measure(
             final BenchedCluster cluster,
             final BenchClients clients,
@@ -47,7 +48,7 @@ final class SnapshotStalls {
         }
     }
 
-    /** Registers the fleet and has the extent managers report on it. The number of space rows. */
+    /** Registers the fleet, sends the extent managers' space reports, and returns the number of space rows. */
     static long fill(
             final BenchedCluster cluster,
             final BenchClients clients,
@@ -91,7 +92,7 @@ final class SnapshotStalls {
         return longestNs;
     }
 
-    /** From the moment at which a command was due to its answer. */
+    /** Runs the load for one slice, and returns the longest latency, measured from when a command was due. */
     private long longestNs() {
         final Sample sample = load.run(traffic, SLICE_NS);
         return sample.latenciesNs().getMaxValue();

@@ -1,6 +1,6 @@
 /**
- * The benchmark of a cluster on loopback: members of Stowage, each a process of its own, in turns with an echo on Aeron Cluster that
- * is set alike; and the time that both are without service when their leaders are killed.
+ * Benchmarks of a multi-process cluster on loopback: throughput and latency compared with an Aeron Cluster echo,
+ * failover, and snapshot stalls.
  */
 @NullMarked
 package io.stowage.bench.cluster;

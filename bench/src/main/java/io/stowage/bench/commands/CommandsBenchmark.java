@@ -15,16 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Runs commands as people do, in turns with {@code java -version}, beside a server with this machine's disks. */
+/** Times CLI commands against a server started with {@code stowage up}. The baseline is {@code java -version}. */
 public final class CommandsBenchmark {
-    /** Beside the server: the first command has the launcher make its cache of classes, which takes some seconds. */
+    /** The time allowed for the launcher to build its class cache after the first command. */
     private static final long WARM_UP_SECONDS = 15;
 
     private static final String UP = "Allocate from another shell";
 
     private CommandsBenchmark() {}
 
-    /** Measures: median of each, seconds. */
+    /** Returns the median run time of each command in seconds. */
     public static Map<String, Double> run(final Path launcher, final int runs) {
         if (!Files.isExecutable(launcher)) {
             throw new BenchException("there is no launcher " + launcher + "; run this in a checkout, or name it");

@@ -6,7 +6,7 @@ import io.stowage.bench.output.ReportText;
 import java.util.List;
 import java.util.Map;
 
-/** The median time of each command, seconds. */
+/** The median run time of each command in seconds. */
 public record CommandsReport(@JsonValue Map<String, Double> medians) implements Report {
     @Override
     public void describe(final ReportText out) {

@@ -1,4 +1,4 @@
-/** How long whole commands take, from the shell's call to their end. */
+/** Measures CLI commands from process start to exit. */
 @NullMarked
 package io.stowage.bench.commands;
 

@@ -16,13 +16,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 
-/** Real clients of chunks with a socket each, four on a node, driven by one thread. */
+/** A fleet of real chunk clients, four per node, each with its own socket. One thread polls them all. */
 final class Daemons implements AutoCloseable {
     private static final int ON_A_NODE = 4;
     private static final int FIRST_PORT = 10_201;
     private static final long CAPACITY = 1L << 40;
 
-    /** Each client is looked at so often: a keepalive is due every two seconds. */
+    /** The poll interval, well below the keepalive interval of two seconds. */
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final List<ChunkClient> clients = new ArrayList<>();
@@ -75,12 +75,12 @@ final class Daemons implements AutoCloseable {
         lastError = String.valueOf(error.getMessage());
     }
 
-    /** What a daemon was told last; empty where none had an error. */
+    /** Returns the latest error message of any daemon, or an empty string. */
     String lastError() {
         return lastError;
     }
 
-    /** The pause since the last round, and one look at each. */
+    /** Waits until the next round is due, then polls each client once. */
     void round() {
         while (System.nanoTime() - nextRoundNs < 0) {
             LockSupport.parkNanos(nextRoundNs - System.nanoTime());
@@ -97,7 +97,7 @@ final class Daemons implements AutoCloseable {
         return polls;
     }
 
-    /** Whether each has had an ack since this was forgotten last. */
+    /** Returns whether every daemon has received an acknowledgement since {@link #forgetAcks}. */
     boolean areAllAcked() {
         return acked.cardinality() == clients.size();
     }
@@ -114,7 +114,7 @@ final class Daemons implements AutoCloseable {
         return acks;
     }
 
-    /** Sessions lost, and attempts that failed. */
+    /** Returns the number of lost sessions and failed connection attempts. */
     long lost() {
         return lost;
     }

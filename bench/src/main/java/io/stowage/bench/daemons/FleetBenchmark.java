@@ -16,20 +16,23 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 
-/** Connects the daemons and extent managers, watches them for a while, kills the server, and waits until the next one serves them all. */
+/**
+ * Connects chunk daemons and extent managers, measures their steady-state cost, kills the server, and times their
+ * reconnection.
+ */
 public final class FleetBenchmark {
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(5);
     private static final long OPERATOR_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
 
     private FleetBenchmark() {}
 
-    /** How long it took until all chunks, and all extent managers, were served. */
+    /** The times until all chunks and all extent managers were connected. */
     private record Served(long chunksMs, long managersMs) {}
 
     /**
-     * Runs it.
+     * Runs the benchmark.
      *
-     * @throws BenchException if not all are served within minutes.
+     * @throws BenchException if the clients do not all connect within five minutes.
      */
     public static FleetReport run(final FleetOptions options, final PrintStream progress) {
         try (RunDirectory directory = new RunDirectory(options.directory())) {
@@ -100,7 +103,7 @@ public final class FleetBenchmark {
             progress.println("killing the server");
             final long againNs = System.nanoTime();
             fleet.kill();
-            // What was answered before is still on the way.
+            // Consume acknowledgements that the killed server had already sent.
             daemons.round();
             daemons.forgetAcks();
             managers.forget();
@@ -133,7 +136,7 @@ public final class FleetBenchmark {
         }
     }
 
-    /** By the media driver of the server. */
+    /** Connects an operator through the server's media driver. */
     private static BlockingOperator operator(final FleetServer fleet, final Path secrets) {
         return BlockingOperator.connect(
                 new SessionContext()

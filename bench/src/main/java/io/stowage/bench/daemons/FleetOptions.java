@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is measured.
+ * Options of the fleet benchmark.
  *
- * @param chunks    daemons, each with a socket of its own.
- * @param managers  extent managers, each with a session over Aeron.
- * @param isCluster whether they speak to three members, of which the leader is killed in the end.
- * @param seconds   for which they are watched.
- * @param lateMs    by which the thread of the daemons is late for each round, milliseconds.
- * @param directory for the server's data, a folder of which is deleted in the end; null: a temporary one.
+ * @param chunks the number of chunk daemons, each with its own socket.
+ * @param managers the number of extent managers, each with an Aeron session.
+ * @param isCluster whether to use three members instead of one server.
+ * @param seconds the duration of the steady-state measurement.
+ * @param lateMs a delay added to each polling round of the daemons.
+ * @param directory the parent of the run's directory, or null for the system's temporary directory.
  */
 public record FleetOptions(
         int chunks,

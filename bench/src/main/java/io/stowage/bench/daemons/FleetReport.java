@@ -4,30 +4,28 @@ import io.stowage.bench.output.Report;
 import io.stowage.bench.output.ReportText;
 
 /**
- * What a fleet of chunk daemons costs a server.
+ * Results of the fleet benchmark, which has three phases: connecting, steady state, and reconnecting after a kill.
  *
- * @param lateMs            by which their thread was late for each round, milliseconds.
- * @param healthyMs         from the making of the first until the server called all healthy, milliseconds.
- * @param connectErrors     attempts that failed, and sessions that were lost, until all had an ack.
- * @param connectWorkMs     processor time of their thread until then, milliseconds.
- * @param serverWorkMs      processor time of the server until then, milliseconds.
- * @param loadAverage       of the machine in the last minute, when all had an ack.
- * @param daemonHeapBytes   that each takes.
- * @param pollNs            processor time for one poll of one daemon while they were watched, nanoseconds.
- * @param connectMs         until all were registered and had their first ack, milliseconds.
- * @param seconds           for which they were watched.
- * @param acks              of keepalives in that time.
- * @param lost              daemons that lost their session in that time.
- * @param processorShare    of one processor that the server took.
- * @param memoryBytes       that the server's process had more than without daemons.
- * @param descriptors       of files that it had more.
- * @param logBytesPerSecond by which its log grew.
- * @param againMs           from the start of the next server after kill -9 until all had an ack again, milliseconds.
- * @param managers          extent managers beside them.
- * @param managersConnectMs until all of these had a session, milliseconds.
- * @param managersLost      sessions that they lost while they were watched.
- * @param managersAgainMs   from the start of the next server until all had a session again, milliseconds.
- * @param statusMs          that an operator waited at most for a session and the server's status, milliseconds.
+ * @param lateMs the delay added to each polling round of the daemons.
+ * @param healthyMs the time until the server reported all chunks as healthy.
+ * @param connectErrors failed attempts and lost sessions while connecting.
+ * @param connectWorkMs the CPU time of the daemons' thread while connecting.
+ * @param serverWorkMs the server's CPU time while connecting.
+ * @param loadAverage the one-minute load average after connecting.
+ * @param daemonHeapBytes the heap use per daemon.
+ * @param pollNs the CPU time per poll of one daemon in the steady state.
+ * @param connectMs the time until every daemon had its first acknowledgement.
+ * @param seconds the duration of the steady state.
+ * @param acks keepalives acknowledged in the steady state.
+ * @param lost daemon sessions lost in the steady state.
+ * @param processorShare the server's CPU use as a fraction of one core.
+ * @param memoryBytes the growth of the server's resident memory.
+ * @param descriptors the server's additional file descriptors.
+ * @param againMs the time from the kill until every daemon had a new acknowledgement.
+ * @param managersConnectMs the time until all extent managers were connected.
+ * @param managersLost extent manager sessions lost in the steady state.
+ * @param managersAgainMs the time from the kill until all extent managers had reconnected.
+ * @param statusMs the longest time for an operator to connect and query the status.
  */
 public record FleetReport(
         int chunks,

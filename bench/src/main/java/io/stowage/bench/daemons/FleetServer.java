@@ -4,7 +4,7 @@ import io.stowage.bench.harness.ServerProcess;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What a fleet speaks to: one server, or a cluster. Single-threaded. */
+/** The standalone server or cluster that a fleet connects to. Single-threaded. */
 interface FleetServer extends AutoCloseable {
     /** Starts a server process, and waits until it is up. */
     static ServerProcess start(final Path directory, final Class<?> main, final String... arguments) {
@@ -13,22 +13,22 @@ interface FleetServer extends AutoCloseable {
         return process;
     }
 
-    /** Where chunks speak in datagrams. */
+    /** Returns the datagram channel for chunks. */
     String chunkChannel();
 
-    /** Where extent managers and operators open their sessions. */
+    /** Returns the channel for extent managers and operators. */
     String sessionChannel();
 
-    /** Data directory of a server whose media driver an operator on this machine may use. */
+    /** Returns the data directory of a server whose media driver a local operator can use. */
     Path directory();
 
-    /** The process that answers at first. */
+    /** Returns the process of the server, or of the first leader. */
     ServerProcess process();
 
-    /** Kills whoever answers; returns when it is gone. */
+    /** Kills the server or leader, and waits for its exit. */
     void kill();
 
-    /** Has another one answer, where it does not do so by itself. */
+    /** Restores service after a kill, unless failover is automatic. */
     void takeOver();
 
     @Override

@@ -5,7 +5,10 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
-/** An operator who notes when the server first calls all chunks healthy: daemons whose thread is late learn it later. Has a thread of its own. */
+/**
+ * Records when the server first reports all chunks as healthy. It polls on its own thread, because delayed daemons
+ * would notice this late.
+ */
 final class HealthWatch implements Agent, AutoCloseable {
     private static final long PAUSE_MS = 200;
 
@@ -15,7 +18,7 @@ final class HealthWatch implements Agent, AutoCloseable {
     private volatile long allHealthyNs;
     private volatile boolean areAllHealthy;
 
-    /** Takes over the operator, and closes it in the end. */
+    /** Starts polling, and takes ownership of the operator. */
     HealthWatch(final BlockingOperator operator, final int chunks) {
         this.operator = operator;
         this.chunks = chunks;
@@ -27,7 +30,10 @@ final class HealthWatch implements Agent, AutoCloseable {
         return areAllHealthy;
     }
 
-    /** By {@link System#nanoTime()}, once they are. */
+    /**
+     * Returns the {@link System#nanoTime()} at which all chunks were first healthy. Valid once {@link #areAllHealthy()}
+     * is true.
+     */
     long allHealthyNs() {
         return allHealthyNs;
     }

@@ -23,14 +23,14 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * Real clients of extent managers, each with a session over UDP, that share a media driver, and a thread beside the caller's. Some dozens connect at a time: those of as many
- * processes would not wait for each other's channels at one driver.
+ * Real extent manager clients with UDP sessions, which share a media driver and a background thread. Only a few dozen
+ * connect at a time, because they would otherwise queue at the shared driver, unlike separate processes.
  */
 final class Managers implements Agent, AutoCloseable {
     private static final int CONNECTING_AT_ONCE = 32;
     private static final int TERM_LENGTH = 64 << 10;
 
-    /** A few: they hold nothing. */
+    /** A small ledger size, because these clients have no extents. */
     private static final int ROWS = 16;
 
     private static final long PAUSE_MS = 10;
@@ -90,7 +90,7 @@ final class Managers implements Agent, AutoCloseable {
         AgentRunner.startOnThread(runner);
     }
 
-    /** One look at each that has a session, and at some of those that have none. */
+    /** Polls every connected client, and a limited number of connecting ones. */
     @Override
     public int doWork() {
         int connecting = 0;
@@ -107,7 +107,7 @@ final class Managers implements Agent, AutoCloseable {
         return "bench-managers";
     }
 
-    /** Whether the server has taken each since this was forgotten last. */
+    /** Returns whether every client has become ready since {@link #forget}. */
     boolean areAllReady() {
         return readyCount() == served.length();
     }
@@ -126,7 +126,7 @@ final class Managers implements Agent, AutoCloseable {
         }
     }
 
-    /** Sessions lost, and attempts that failed. */
+    /** Returns the number of lost sessions and failed connection attempts. */
     long lost() {
         return lost.get();
     }

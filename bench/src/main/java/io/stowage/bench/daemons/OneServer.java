@@ -7,7 +7,7 @@ import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.session.SecretsFile;
 import java.nio.file.Path;
 
-/** A server that stands alone: after a failure it is started again on its directory. */
+/** A standalone server, which is restarted on the same directory after a kill. */
 final class OneServer implements FleetServer {
     private final Path directory;
     private final Path secrets;

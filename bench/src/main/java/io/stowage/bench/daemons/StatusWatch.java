@@ -7,7 +7,10 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
-/** An operator who opens a session and asks for the server's status, every few seconds, and notes how long that took at most. Has a thread of its own. */
+/**
+ * Connects as an operator and queries the status every few seconds, on its own thread, and records the longest time
+ * taken.
+ */
 final class StatusWatch implements Agent, AutoCloseable {
     private static final long PAUSE_MS = 5_000;
 
@@ -21,7 +24,7 @@ final class StatusWatch implements Agent, AutoCloseable {
         AgentRunner.startOnThread(runner);
     }
 
-    /** The longest that one took, with its session. */
+    /** Returns the longest time to connect and query the status. */
     long longestMs() {
         return TimeUnit.NANOSECONDS.toMillis(longestNs);
     }

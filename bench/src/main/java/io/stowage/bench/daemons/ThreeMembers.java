@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 
-/** A cluster on this machine: after the death of its leader another member leads. */
+/** A local three-member cluster, which fails over when its leader is killed. */
 final class ThreeMembers implements FleetServer {
     private static final int MEMBERS = 3;
     private static final long NOT_LEADING = -1;
@@ -93,7 +93,7 @@ final class ThreeMembers implements FleetServer {
         leader.close();
     }
 
-    /** The others elect by themselves. */
+    /** Does nothing, because the remaining members elect a leader. */
     @Override
     public void takeOver() {}
 

@@ -1,4 +1,4 @@
-/** Thousands of chunk daemons beside one server: what they cost it, and how soon it serves them again after its death. Used by the command. */
+/** Measures a server's resource use with thousands of chunk daemons, and their reconnect time after a crash. */
 @NullMarked
 package io.stowage.bench.daemons;
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 
-/** Counts what the engine says. Allocates nothing. */
+/** Counts the engine's replies and events without allocating. */
 final class AnswerCounts implements LocalEngine.Observer {
     private static final int RESULTS = 256;
 
@@ -22,7 +22,7 @@ final class AnswerCounts implements LocalEngine.Observer {
 
     @Override
     public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
-        // The load asks for nothing but the space of chunks.
+        // Space queries are the only queries in this workload.
         if (Engine.templateId(buffer, offset, length) == SpaceReplyDecoder.TEMPLATE_ID) {
             queries++;
         } else {
@@ -37,7 +37,7 @@ final class AnswerCounts implements LocalEngine.Observer {
         events++;
     }
 
-    /** How many commands got each result, by its name; without those that none got. */
+    /** Returns the number of replies for each result code that occurred. */
     Map<String, Long> results() {
         final Map<String, Long> byName = new TreeMap<>();
         for (final ResultCode result : ResultCode.values()) {

@@ -10,8 +10,8 @@ import io.stowage.engine.local.Sender;
 import java.util.SplittableRandom;
 
 /**
- * A chunk that keeps alive: its measurements vary, its fence is sometimes one keepalive behind, it restarts and forgets its
- * fence, and now and then a part of its disks fails for a while.
+ * A simulated chunk that sends keepalives with random usage. It sometimes sends an outdated fence, restarts, or reports
+ * part of its capacity as failed.
  */
 final class BusyChunk {
     static final long CAPACITY_BYTES = 512L << 30;
@@ -62,7 +62,7 @@ final class BusyChunk {
         keepAlive(random.nextInt(ODDS) < LATE_FENCES ? olderFence : fence);
     }
 
-    /** Keeps alive with all its disks, as often as it takes until every measurement covers all that is live. */
+    /** Clears the failed capacity, and sends enough keepalives for the measurements to cover all live segments. */
     void settle() {
         failedBytes = 0;
         for (int i = 0; i < 3; i++) {
@@ -82,7 +82,7 @@ final class BusyChunk {
         fence = local.fence();
     }
 
-    /** What it measured last. */
+    /** Returns the thin bytes last reported for a tier. */
     long used(final Tier tier) {
         final int first = tier == Tier.CAPACITY ? 0 : 2;
         return used[first] + used[first + 1];

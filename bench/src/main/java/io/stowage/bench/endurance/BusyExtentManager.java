@@ -13,9 +13,9 @@ import io.stowage.engine.state.SpaceClass;
 import java.util.SplittableRandom;
 
 /**
- * An extent manager with a table and a space version. It reserves, gives back, repositions, reports exactly the effects of the
- * versions below its report's, sends deltas, restarts with a new incarnation, is removed and comes back, and sometimes sends
- * what must be refused. Replies get lost, reports are abandoned and garbled.
+ * A simulated extent manager that randomly reserves, frees, repositions, sends reports and deltas, restarts, and is
+ * removed. Each report covers exactly the earlier space versions. It also sends invalid commands, loses replies, and
+ * abandons or corrupts reports.
  */
 final class BusyExtentManager {
     private static final int ODDS = 10_000;
@@ -59,7 +59,7 @@ final class BusyExtentManager {
         return table;
     }
 
-    /** Sends one command, sometimes two. */
+    /** Performs one random action. */
     void step() {
         final int roll = random.nextInt(ODDS);
         if (!connected) {
@@ -100,7 +100,7 @@ final class BusyExtentManager {
         version = Math.max(version, local.reply(connectReply).lastVersion()) + 1;
     }
 
-    /** Between the replies and the table: what was granted since the last report is in nobody's books any more. */
+    /** Simulates a crash that loses all grants since the last report before they reach the table. */
     private void crash() {
         granted.clear();
         report.abandon();
@@ -123,7 +123,7 @@ final class BusyExtentManager {
         }
     }
 
-    /** Raises the version and puts the effects of all that was before into the table. */
+    /** Adds all outstanding grants to the table, and begins a report with the next space version. */
     private void beginReport() {
         while (granted.size() > 0) {
             table.add(granted.remove(granted.size() - 1));
@@ -141,7 +141,10 @@ final class BusyExtentManager {
         }
     }
 
-    /** Something of the table ends: only while the engine's rows are this table. */
+    /**
+     * Changes or removes a random segment, and sends the delta. Sends a heartbeat instead unless the engine has a
+     * complete report of the table.
+     */
     private void delta() {
         if (!reported || table.size() == 0) {
             local.heartbeat(sender);
@@ -189,14 +192,14 @@ final class BusyExtentManager {
         local.require(local.submit(rows.encodedLength()));
     }
 
-    /** Reports once more, whole and undisturbed. */
+    /** Sends a complete report without injected faults. */
     void settle() {
         if (!connected) {
             start();
         }
         beginReport();
         while (report.sendRows(sender)) {
-            // until all rows are there
+            // Each call sends one fragment.
         }
         local.require(report.end(sender, 0));
     }

@@ -13,8 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Runs the load and measures around it, batch by batch. Verifying and printing make garbage, so that they happen between
- * batches.
+ * Runs the endurance workload in measured batches. Verification and printing allocate, so they happen between batches.
  */
 public final class EnduranceBenchmark {
     private static final long BATCH = 100_000;
@@ -23,7 +22,7 @@ public final class EnduranceBenchmark {
     private static final long PROGRESS_NS = 10 * NS_PER_SECOND;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    /** Most rows of each table that were seen in use, between batches. */
+    /** The highest row count of each table, sampled between batches. */
     private final Map<String, Integer> peaks = new TreeMap<>();
 
     private final EnduranceOptions options;
@@ -38,11 +37,7 @@ public final class EnduranceBenchmark {
         this.progress = progress;
     }
 
-    /**
-     * Runs it.
-     *
-     * @param progress told now and then how far it is.
-     */
+    /** Runs the benchmark, and prints its progress periodically. */
     public static EnduranceReport run(final EnduranceOptions options, final PrintStream progress) {
         return new EnduranceBenchmark(options, progress).run();
     }

@@ -3,11 +3,10 @@ package io.stowage.bench.endurance;
 import io.stowage.bench.harness.BenchException;
 
 /**
- * How long and on what.
+ * Options of the endurance benchmark.
  *
- * @param commands to be applied.
- * @param chunks   of the fleet.
- * @param seed     of all that varies.
+ * @param commands the number of commands to apply.
+ * @param chunks the fleet size.
  */
 public record EnduranceOptions(long commands, int chunks, int ems, long seed) {
     private static final long COMMANDS_MIN = 1_000;

@@ -7,23 +7,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a run showed.
+ * Results of the endurance benchmark.
  *
- * @param options           of the run.
- * @param commands          that the engine applied.
- * @param queries           that it answered in between.
- * @param nsPerCommand      time on a processor, generator and queries included, nanoseconds.
- * @param wallNsPerCommand  time by the clock, nanoseconds.
- * @param offHeapBytesStart memory of all tables before the first command.
- * @param offHeapBytesEnd   after the last.
- * @param warmUpCommands    that went before garbage was counted.
- * @param garbageBytes      that the thread allocated after them.
- * @param results           how many commands were answered how; what is refused is refused on purpose.
- * @param events            that the engine sent.
- * @param tables            how full each table is.
- * @param verified          whether all sums agreed with their rows, in the middle and at the end.
- * @param healed            whether the view of every chunk was the truth, once all had reported and kept alive.
- * @param stateHash         of the state at the end.
+ * @param nsPerCommand the CPU time, including the load generator and queries.
+ * @param wallNsPerCommand the elapsed time.
+ * @param garbageBytes the heap bytes allocated after the warm-up.
+ * @param results the number of replies per result code; refusals are provoked on purpose.
+ * @param verified whether all totals matched their rows, before and after the final reports.
+ * @param healed whether the engine's accounting matched the clients' state after the final reports and keepalives.
  */
 public record EnduranceReport(
         EnduranceOptions options,
@@ -44,20 +35,19 @@ public record EnduranceReport(
         String stateHash,
         Machine machine)
         implements Report {
-    /** What the measurement itself may leave on the heap in a whole run, bytes. */
+    /** The heap allocation allowed for the harness itself in a whole run. */
     static final long HARNESS_BYTES = 64 << 10;
 
     /**
-     * How full a table is.
+     * The occupancy of an engine table.
      *
-     * @param name      of the table.
-     * @param rows      in use at the end.
-     * @param highWater most rows that were seen in use at the same time.
-     * @param capacity  rows at most.
+     * @param rows the rows in use at the end.
+     * @param highWater the highest row count sampled.
+     * @param capacity the maximum number of rows.
      */
     public record TableFill(String name, int rows, int highWater, int capacity) {}
 
-    /** Whether it held: true if memory did not grow, no garbage was made and the state is right. */
+    /** Returns whether memory stayed constant, no garbage was allocated, and the state is correct. */
     public boolean held() {
         return offHeapBytesStart == offHeapBytesEnd && garbageBytes < HARNESS_BYTES && verified && healed;
     }

@@ -12,7 +12,10 @@ import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.SpaceClass;
 import java.util.SplittableRandom;
 
-/** A cluster at work: extent managers, chunks, an operator, views in between, and a clock. One object, one thread. */
+/**
+ * The endurance workload: simulated extent managers, chunks and an operator, with queries and clock ticks.
+ * Single-threaded.
+ */
 final class Load implements AutoCloseable {
     private static final int ODDS = 10_000;
     private static final int VIEWS = 500;
@@ -71,7 +74,7 @@ final class Load implements AutoCloseable {
         return answers;
     }
 
-    /** Goes on until the engine has applied so many commands, or one or two more. */
+    /** Runs until the engine has applied at least {@code until} commands in total. */
     void run(final long until) {
         long nextTick = local.engine().commands() / COMMANDS_PER_TICK + 1;
         while (local.engine().commands() < until) {
@@ -106,7 +109,7 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** Lets everybody report and keep alive once more, and looks whether the engine's view is the truth. */
+    /** Sends final reports and keepalives, and returns whether the engine's accounting matches the clients' state. */
     boolean settlesToTheTruth() {
         for (final BusyExtentManager em : ems) {
             em.settle();

@@ -9,11 +9,14 @@ import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import java.util.SplittableRandom;
 
-/** What must be refused and change nothing: frames of old incarnations and versions, and figures that cannot be. */
+/** Sends invalid commands, such as those with old incarnations or impossible sizes, and checks that each is refused. */
 final class Mischief {
     private static final int KINDS = 6;
 
-    /** More than all that an extent manager reserves together: the engine knows sums, not the sizes of single segments. */
+    /**
+     * Exceeds an extent manager's total reservations. A smaller size could be accepted, because the engine tracks only
+     * totals.
+     */
     private static final long NEVER_RESERVED_BYTES = 1L << 47;
 
     private final LocalEngine local;

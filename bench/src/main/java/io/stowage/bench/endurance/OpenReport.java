@@ -5,7 +5,7 @@ import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 
-/** A full report of an extent manager's table on its way, fragment by fragment. The table must not change meanwhile. */
+/** Sends a full space report one fragment at a time. The table must not change meanwhile. */
 final class OpenReport {
     private static final int ROWS_PER_FRAGMENT = 64;
 
@@ -43,7 +43,7 @@ final class OpenReport {
         return result;
     }
 
-    /** Sends the next fragment, if there are rows left. */
+    /** Sends the next fragment. Returns false if no rows were left or the fragment was refused. */
     boolean sendRows(final Sender sender) {
         int found = 0;
         while (next < table.rows() && found < ROWS_PER_FRAGMENT) {
@@ -71,7 +71,7 @@ final class OpenReport {
         return open;
     }
 
-    /** Ends the report, with a checksum that is wrong by so much. */
+    /** Ends the report. A nonzero {@code error} is added to the checksum to corrupt it. */
     ResultCode end(final Sender sender, final long error) {
         open = false;
         return local.reportEnd(sender, version, rowCount, checksum + error);

@@ -15,9 +15,9 @@ import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.SpaceClass;
 import java.util.SplittableRandom;
 
-/** The reservations of one extent manager under its current version: asked for in all classes and codings, and given back. */
+/** Makes and frees random reservations for one extent manager, in all space classes and codings. */
 final class Reserving {
-    /** Most segments that one request is granted. */
+    /** The maximum number of segments granted to one request. */
     static final int MOST_SEGMENTS = 3 * 2 * 6;
 
     private static final int MOST_ITEMS = 3;
@@ -110,7 +110,7 @@ final class Reserving {
         }
     }
 
-    /** Gives a few segments of one kind back in one command. */
+    /** Frees a few segments of the same kind in one command. */
     void giveBack(final long version) {
         if (granted.size() == 0) {
             local.heartbeat(sender);

@@ -3,8 +3,8 @@ package io.stowage.bench.endurance;
 import io.stowage.bench.fleet.Coding;
 
 /**
- * A bag of segments, counted by key. Taking one out at random, adding one and counting a key are O(1); allocates nothing after
- * its start.
+ * A multiset of segments, each packed into an integer key. Adding, removing and counting take constant time and do not
+ * allocate. The rx bit marks the destination of a reposition.
  *
  * <pre>
  *  key:  chunk index | space class (3 bits) | rx (1 bit) | coding (2 bits)
@@ -47,7 +47,7 @@ final class Segments {
         return Coding.of(key & (CODINGS - 1));
     }
 
-    /** Same class, rx and coding, whatever the chunk. */
+    /** Returns whether two keys are equal except for the chunk. */
     static boolean isAlike(final int key, final int other) {
         final int mask = (1 << (CLASS_BITS + ROW_SHIFT)) - 1;
         return (key & mask) == (other & mask);
@@ -70,7 +70,7 @@ final class Segments {
         return keys[i];
     }
 
-    /** Takes a segment out; the last one moves to its place. */
+    /** Removes a segment and returns its key. The last segment takes its index. */
     int remove(final int i) {
         final int key = keys[i];
         keys[i] = keys[--size];

@@ -1,6 +1,6 @@
 /**
- * One engine under a long and varied load, in one process: {@code stowage bench endurance}. Extent managers and chunks behave as
- * real ones do, with lost replies, restarts and bad input, and in the end the engine's view must be the truth again.
+ * Runs one engine under a long and varied load with lost replies, restarts and invalid input, and checks that its
+ * accounting is correct at the end.
  */
 @NullMarked
 package io.stowage.bench.endurance;

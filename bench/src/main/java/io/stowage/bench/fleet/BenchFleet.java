@@ -15,24 +15,27 @@ import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.RulesLevel;
 
-/** Makes the cluster of a benchmark by real commands, as an operator who acts for the others. Any answer but OK is an error. */
+/**
+ * Builds a benchmark's cluster with real commands, sent by an operator on behalf of chunks and extent managers. Any
+ * reply other than OK throws.
+ */
 public final class BenchFleet {
-    /** Extent manager whose requests are measured. */
+    /** The id of the extent manager whose requests are measured. */
     public static final int MEASURED_EM = 1;
 
-    /** Extent manager that holds what the cluster is filled with. */
+    /** The id of the extent manager that owns the initial fill. */
     public static final int FILLING_EM = 2;
 
-    /** Thick segments of the CAPACITY tier, which benchmarks ask for. */
+    /** The space class that benchmarks request: thick segments in the CAPACITY tier. */
     public static final int THICK = SpaceClasses.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
 
-    /** When the clock of a benchmark's engine starts, ms since 1970. */
+    /** The engine's initial clock value, in epoch milliseconds. */
     public static final long START_MS = 1_700_000_000_000L;
 
-    /** The session of the operator. */
+    /** The operator's session id. */
     public static final long SESSION_ID = 7;
 
-    /** Of the first chunk of a node. */
+    /** The port of a node's first chunk. */
     static final int PORT = 10_000;
 
     private static final long CLUSTER_HIGH = 0x53_74_6F_77_61_67_65_31L;
@@ -45,36 +48,39 @@ public final class BenchFleet {
     private final Commander commander;
     private final Sender operator = new Sender(Role.OPERATOR, 0, 1, SESSION_ID);
 
-    /** Speaks to an engine in this process, or to a server. */
+    /** Uses a commander for either an in-process engine or a server. */
     public BenchFleet(final Commander commander) {
         this.commander = commander;
     }
 
-    /** Starts an empty cluster in this process, by the newest rules. */
+    /** Starts an empty in-process engine at the newest feature level. */
     public static LocalEngine start(final Limits limits) {
         return start(limits, SEED, new LocalEngine.Observer() {});
     }
 
-    /** Starts an empty cluster whose observer sees every entry, from the first on. */
+    /** Starts an empty in-process engine whose observer receives every log entry, including the first. */
     public static LocalEngine start(final Limits limits, final long seed, final LocalEngine.Observer observer) {
         return new LocalEngine(new Engine(limits, RulesLevel.NEWEST), START_MS)
                 .observe(observer)
                 .start(CLUSTER_HIGH, CLUSTER_LOW, seed);
     }
 
-    /** The operator, acting for an extent manager or chunk; 0: for itself. Valid until the next call. */
+    /**
+     * Returns the operator acting for an extent manager or chunk, or for itself if {@code id} is 0. Valid until the
+     * next call.
+     */
     public Sender as(final int id) {
         return operator.actFor(id);
     }
 
     /**
-     * Registers nodes and chunks, keeps every chunk alive once, makes both extent managers known, and fills the chunks.
+     * Registers nodes, chunks and both extent managers, sends one keepalive per chunk, and fills the chunks.
      *
-     * @param fillShare share of the capacity to reserve, 0 to 0.8.
-     * @return chunk ids by index.
+     * @param fillShare the fraction of the capacity to reserve, 0 to 0.8.
+     * @return the chunk ids by index.
      */
     public int[] build(final FleetShape shape, final double fillShare) {
-        // Chunks keep alive once, before the measurement: silence must not make them disappear during it.
+        // Chunks send only one keepalive, and must not time out during the measurement.
         configure(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, LONG_SILENCE_MS);
         final int[] ids = new int[shape.chunks()];
         for (int i = 0; i < ids.length; i++) {
@@ -97,7 +103,7 @@ public final class BenchFleet {
         commander.require(commander.configure(as(0), key, value));
     }
 
-    /** Registers the chunk with an index of a shape on a node of its own, and returns its id. */
+    /** Registers the shape's chunk at {@code index} on its own node, and returns its id. */
     public int register(final FleetShape shape, final int index, final long rawCapacityBytes) {
         registerNode("n" + index, shape.ip(index), shape.zone(index), shape.rack(index));
         return registerChunk(shape.ip(index), 0, rawCapacityBytes);
@@ -115,7 +121,7 @@ public final class BenchFleet {
         return commander.registeredChunk();
     }
 
-    /** A chunk is alive, has no fence yet, and offers its capacity. */
+    /** Sends a chunk's keepalive with its capacity and no fence. */
     public void keepAlive(final int chunk, final long capacityBytes) {
         final KeepAliveWriter alive = commander.keepAlive(as(chunk), -1);
         alive.tier(Tier.CAPACITY, capacityBytes);

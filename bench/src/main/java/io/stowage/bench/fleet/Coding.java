@@ -1,6 +1,6 @@
 package io.stowage.bench.fleet;
 
-/** How an extent of 256 MiB is kept: by replicas, or by an erasure code whose last shape does not divide it evenly. */
+/** The redundancy scheme of a 256 MiB extent: replication or an erasure code. */
 public enum Coding {
     /** Replicas, each as large as the extent. */
     REPLICAS(0, 0),
@@ -11,10 +11,10 @@ public enum Coding {
     /** EC(3,2): its shards are rounded up to the thin block. */
     EC_3_2(3, 2);
 
-    /** Size of an extent, bytes: the default of a cluster. */
+    /** The default extent size. */
     public static final long EXTENT_BYTES = 256L << 20;
 
-    /** Grain of thin segments, bytes: the default of a cluster. */
+    /** The default allocation unit of thin segments. */
     public static final long THIN_BLOCK_BYTES = 256L << 10;
 
     private static final Coding[] ALL = values();
@@ -29,22 +29,22 @@ public enum Coding {
         this.segmentBytes = data == 0 ? EXTENT_BYTES : shardBytes(data);
     }
 
-    /** Finds a coding without making garbage. */
+    /** Returns the coding with this ordinal, without allocating. */
     public static Coding of(final int ordinal) {
         return ALL[ordinal];
     }
 
-    /** Data shards: k; 0 for replicas. */
+    /** Returns the number of data shards, or 0 for replicas. */
     public int data() {
         return data;
     }
 
-    /** Parity shards: m; 0 for replicas. */
+    /** Returns the number of parity shards, or 0 for replicas. */
     public int parity() {
         return parity;
     }
 
-    /** Nominal size of a segment, bytes. */
+    /** Returns the nominal size of a segment. */
     public long segmentBytes() {
         return segmentBytes;
     }

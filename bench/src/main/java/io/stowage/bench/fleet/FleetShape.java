@@ -3,15 +3,14 @@ package io.stowage.bench.fleet;
 import io.stowage.engine.Limits;
 
 /**
- * A cluster of 4 zones, each of up to 25 racks, one chunk a node, chunk sizes mixed 1:2:4 in every rack.
- *
- * @param chunks how many chunks.
+ * The benchmark topology: 4 zones of up to 25 racks, with one chunk per node, and chunk sizes mixed 1:2:4 in every
+ * rack. Chunks are indexed from 0.
  */
 public record FleetShape(int chunks) {
-    /** Zones of every fleet. */
+    /** The number of zones in every fleet. */
     public static final int ZONES = 4;
 
-    /** Size of the smallest chunk, bytes. */
+    /** The capacity of the smallest chunk. */
     public static final long UNIT_BYTES = 1L << 40;
 
     private static final int MAX_RACKS_PER_ZONE = 25;
@@ -27,50 +26,32 @@ public record FleetShape(int chunks) {
         }
     }
 
-    /** Racks of each zone: 25 where the size allows, fewer where racks would hold less than five nodes. */
+    /** Returns 25, or fewer if racks would otherwise have under five nodes. */
     public int racksPerZone() {
         return Math.clamp(chunks / (ZONES * MIN_CHUNKS_PER_RACK), 1, MAX_RACKS_PER_ZONE);
     }
 
-    /**
-     * Zone of a chunk.
-     *
-     * @param index of the chunk, from 0.
-     */
+    /** Returns the name of a chunk's zone. */
     public String zone(final int index) {
         return "z" + index % ZONES;
     }
 
-    /**
-     * Rack of a chunk.
-     *
-     * @param index of the chunk, from 0.
-     */
+    /** Returns the name of a chunk's rack. */
     public String rack(final int index) {
         return "r" + index / ZONES % racksPerZone();
     }
 
-    /**
-     * Address of the node of a chunk.
-     *
-     * @param index of the chunk, from 0.
-     * @return IPv4 address.
-     */
+    /** Returns the IPv4 address of a chunk's node. */
     public String ip(final int index) {
         return "10." + (index >>> 16) + '.' + (index >>> 8 & 0xFF) + '.' + (index & 0xFF);
     }
 
-    /**
-     * Capacity of a chunk: one, two or four units.
-     *
-     * @param index of the chunk, from 0.
-     * @return bytes.
-     */
+    /** Returns a chunk's capacity: 1, 2 or 4 TiB. */
     public long capacityBytes(final int index) {
         return UNIT_BYTES << index / (ZONES * racksPerZone()) % SIZES;
     }
 
-    /** Capacity of all chunks, bytes. */
+    /** Returns the capacity of all chunks. */
     public long totalBytes() {
         long sum = 0;
         for (int i = 0; i < chunks; i++) {
@@ -79,19 +60,14 @@ public record FleetShape(int chunks) {
         return sum;
     }
 
-    /** Limits of an engine that holds this fleet and a few extent managers with a row on every chunk. */
+    /** Returns engine limits for this fleet and a few extent managers with a row on every chunk. */
     public Limits limits() {
-        // A node is registered only while a zone, a rack and a brick of its own would fit, whether it needs them or
-        // not.
+        // Registering a node requires spare rows for a zone, a rack and a brick, even if it does not use them.
         final int domains = ZONES * (1 + racksPerZone()) + DOMAINS_OF_A_PLACE;
         return new Limits(chunks, domains, 16, chunks, 16, 4 * chunks, 4 * chunks, 8 * chunks);
     }
 
-    /**
-     * Limits of an engine that holds this fleet and many extent managers, each with a thick and a thin row on every chunk.
-     *
-     * @param extentManagers how many, besides those of {@link #limits()}.
-     */
+    /** Returns {@link #limits()} extended by extent managers that each have a thick and a thin row on every chunk. */
     public Limits limits(final int extentManagers) {
         final Limits few = limits();
         final int rows = 2 * chunks;
@@ -107,9 +83,8 @@ public record FleetShape(int chunks) {
     }
 
     /**
-     * Like {@link #limits(int)}, for extent managers that all reserve on every chunk and report at the same time.
-     *
-     * @param extentManagers how many, besides those of {@link #limits()}.
+     * Returns {@link #limits(int)} extended so that all those extent managers can reserve on every chunk and report
+     * concurrently.
      */
     public Limits limitsOfActive(final int extentManagers) {
         final Limits usual = limits(extentManagers);

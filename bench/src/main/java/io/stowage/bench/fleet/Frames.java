@@ -16,8 +16,8 @@ import java.util.UUID;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Encodes the commands that are timed over a session, where many are on their way at once. Each method writes at offset 0 of a buffer, numbers the
- * command, and returns the length of the frame, bytes.
+ * Encodes commands for pipelined use over a session. Each method writes at offset 0 of the buffer, assigns the next
+ * correlation id, and returns the frame length in bytes.
  */
 public final class Frames {
 
@@ -27,37 +27,40 @@ public final class Frames {
     private final FreeWriter free = new FreeWriter();
     private long correlationId;
 
-    /** Frames of one sender. */
+    /** Creates an encoder for one sender. */
     public Frames(final CommandIdentity identity) {
         this.identity = identity;
     }
 
-    /** Frames of a sender in its first incarnation, numbered from 1, whatever its session numbers itself. */
+    /**
+     * Creates an encoder for a sender's first incarnation. Correlation ids start at 1, independently of the session's
+     * own.
+     */
     public Frames(final UUID clusterId, final Role role, final int sender) {
         this(new CommandIdentity(role, sender, 1)
                 .cluster(clusterId.getMostSignificantBits(), clusterId.getLeastSignificantBits()));
     }
 
-    /** The number of the frame that was encoded last. */
+    /** Returns the correlation id of the last encoded frame. */
     public long correlationId() {
         return correlationId;
     }
 
-    /** Changes what the cluster agrees on. */
+    /** Encodes a change of a cluster setting. */
     public int configure(final MutableDirectBuffer buffer, final ConfigKey key, final long value) {
         final SetConfigEncoder encoder = Blank.message(new SetConfigEncoder(), buffer, header);
         identity.writeTo(encoder.header(), next());
         return length(encoder.value(value).key(key).encodedLength());
     }
 
-    /** Asks the leader to hand over. */
+    /** Encodes a request for the leader to hand over. */
     public int handOver(final MutableDirectBuffer buffer, final int leader) {
         final MemberControlEncoder encoder = Blank.message(new MemberControlEncoder(), buffer, header);
         identity.writeTo(encoder.header(), next());
         return length(encoder.member(leader).action(MemberAction.HAND_OVER).encodedLength());
     }
 
-    /** Reports that the disk of a node's first chunk is gone, which makes the chunk LOST. */
+    /** Encodes a report that the disk of a node's first chunk is gone, which makes the chunk LOST. */
     public int diskGone(final MutableDirectBuffer buffer, final String address) {
         final DiskGoneEncoder encoder = Blank.message(new DiskGoneEncoder(), buffer, header);
         identity.writeTo(encoder.header(), next());
@@ -67,16 +70,16 @@ public final class Frames {
     }
 
     /**
-     * Asks for thick extents of three replicas under space version 1, as one item. Allocates nothing.
+     * Encodes a reservation of thick extents with three replicas under space version 1, without allocating.
      *
-     * @param segmentBytes nominal size of a segment; 0: the extent size.
+     * @param segmentBytes the nominal segment size, or 0 for the extent size.
      */
     public int reserve(final MutableDirectBuffer buffer, final int em, final int extents, final long segmentBytes) {
         identity.writeTo(reserve.wrap(buffer, 1), next(), em, 1);
         return length(Grants.ask(reserve, extents, segmentBytes));
     }
 
-    /** Gives the oldest extents back. Allocates nothing. */
+    /** Encodes a request to free the oldest granted extents, without allocating. */
     public int free(
             final MutableDirectBuffer buffer,
             final int em,

@@ -6,9 +6,12 @@ import io.stowage.codecs.wire.FreeWriter;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import org.agrona.BitUtil;
 
-/** What was granted and not given back, oldest first: a ring of chunk ids. Allocates nothing after its start. */
+/**
+ * A FIFO ring buffer of the chunk ids of segments that are granted and not yet freed. It does not allocate after
+ * construction.
+ */
 public final class Grants {
-    /** Replicas of every extent of the benchmarks. */
+    /** The number of replicas of every benchmark extent. */
     public static final int REPLICAS = 3;
 
     private final int[] chunks;
@@ -16,17 +19,13 @@ public final class Grants {
     private long head;
     private long tail;
 
-    /**
-     * An empty ring.
-     *
-     * @param extents that it holds at most.
-     */
+    /** Creates an empty ring for at least this many extents. */
     public Grants(final int extents) {
         chunks = new int[BitUtil.findNextPositivePowerOfTwo(extents * REPLICAS)];
         mask = chunks.length - 1;
     }
 
-    /** Ends a request with one item of thick extents, and returns its encoded length. */
+    /** Adds one item of thick extents to a request, and returns the encoded length. */
     public static int ask(final ReserveForAllocationWriter request, final int extents, final long segmentBytes) {
         request.item(BenchFleet.THICK)
                 .extents(extents)
@@ -35,7 +34,7 @@ public final class Grants {
         return request.encodedLength();
     }
 
-    /** Ends a give-back with the oldest extents, which leave the ring, and returns its encoded length. */
+    /** Moves the oldest extents from the ring into a free request, and returns the encoded length. */
     public int giveBack(final FreeWriter free, final int extents) {
         for (int i = 0; i < extents * REPLICAS; i++) {
             free.chunk(takeSegment());
@@ -43,7 +42,7 @@ public final class Grants {
         return free.encodedLength();
     }
 
-    /** Takes the locations of a reply: false if anything was refused; what was granted is taken. */
+    /** Adds all segments granted in a reply. Returns false if any item was not fully granted. */
     public boolean add(final ReserveForAllocationReplyDecoder reply) {
         boolean whole = true;
         for (final ReserveForAllocationReplyDecoder.ItemsDecoder items = reply.items(); items.hasNext(); ) {
@@ -60,7 +59,7 @@ public final class Grants {
         return whole;
     }
 
-    /** Takes the oldest segment out. */
+    /** Removes the oldest segment, and returns its chunk id. */
     public int takeSegment() {
         if (head == tail) {
             throw new IllegalStateException("there is no reservation to free");
@@ -68,7 +67,7 @@ public final class Grants {
         return chunks[(int) head++ & mask];
     }
 
-    /** Extents in the ring. */
+    /** Returns the number of extents in the ring. */
     public int extents() {
         return (int) (tail - head) / REPLICAS;
     }

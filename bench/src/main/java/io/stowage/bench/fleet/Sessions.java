@@ -3,28 +3,28 @@ package io.stowage.bench.fleet;
 import io.stowage.codecs.Role;
 import io.stowage.engine.local.Sender;
 
-/** Numbers of sessions: every incarnation of every sender has one of its own, and newer ones have larger numbers. */
+/** Derives a unique session id for each incarnation of each sender. Later incarnations get larger ids. */
 public final class Sessions {
     private static final int IDS = 1 << 20;
 
     private Sessions() {}
 
-    /** An extent manager in its first incarnation. */
+    /** Returns an extent manager in its first incarnation. */
     public static Sender extentManager(final int id) {
         return new Sender(Role.EXTENT_MANAGER, id, 1, ofExtentManager(id, 1));
     }
 
-    /** A chunk in its first incarnation. */
+    /** Returns a chunk in its first incarnation. */
     public static Sender chunk(final int id) {
         return new Sender(Role.CHUNK, id, 1, ofChunk(id, 1));
     }
 
-    /** Session of an extent manager. */
+    /** Returns an extent manager's session id. */
     public static long ofExtentManager(final int id, final long incarnation) {
         return (incarnation * IDS + id) * 2;
     }
 
-    /** Session of a chunk. */
+    /** Returns a chunk's session id. */
     public static long ofChunk(final int id, final long incarnation) {
         return (incarnation * IDS + id) * 2 + 1;
     }

@@ -1,7 +1,6 @@
 /**
- * The cluster that benchmarks run on, made by real commands: zones, racks, nodes and chunks of mixed sizes, kept alive and
- * filled. The same commands go straight to an engine or over a session to a server: both are a
- * {@link io.stowage.engine.local.Commander}.
+ * Builds and fills the clusters that benchmarks run on. The commands go through a
+ * {@link io.stowage.engine.local.Commander}, to an in-process engine or to a server.
  */
 @NullMarked
 package io.stowage.bench.fleet;

@@ -1,15 +1,15 @@
 package io.stowage.bench.harness;
 
-/** A benchmark that could not be run, in one line that says what to do. */
+/** A benchmark failure, with a one-line message for the user. */
 public final class BenchException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** With a message for people. */
+    /** Creates an exception with a message for the user. */
     public BenchException(final String message) {
         super(message);
     }
 
-    /** With a message for people and what stands behind it. */
+    /** Creates an exception with a message for the user and a cause. */
     public BenchException(final String message, final Throwable cause) {
         super(message, cause);
     }

@@ -1,10 +1,10 @@
 package io.stowage.bench.harness;
 
-/** Checks numbers that were given as options. */
+/** Validates numeric options. */
 public final class Bounds {
     private Bounds() {}
 
-    /** Refuses a value outside a range, with both ends in it. */
+    /** Throws if the value is outside the inclusive range. */
     public static void require(final String name, final int value, final int minimum, final int maximum) {
         if (value < minimum || value > maximum) {
             throw new IllegalArgumentException(

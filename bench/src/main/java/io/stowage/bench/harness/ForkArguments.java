@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The arguments of the JVMs that measure. What Agrona, the tables and the codecs need is taken from the running JVM, to which the launcher or the build
- * gave it, and where the compiler keeps what no register is left for; agents, heap sizes and compiler limits of the running JVM are not.
+ * Selects the options for child JVMs. They inherit the flags that Agrona, the tables and the codecs need, and the
+ * register spilling flag. They do not inherit agents, heap sizes or compiler limits.
  */
 public final class ForkArguments {
     private static final List<String> TAKEN =
             List.of("--add-", "--enable-native-access", "--sun-misc-unsafe", "-Dagrona.", "-Dio.stowage.");
 
-    /** Where the compiler keeps what no register is left for: chosen for our code, so it is not for the code of others. */
+    /** The prefix of the register spilling flag. It is tuned for Stowage, so peers do not get it. */
     private static final String COMPILER = "-XX:-UseFPU";
 
-    /** A small heap of fixed size and no collector threads: all that counts is off the heap. */
+    /** A small fixed heap without collector threads is enough, because the engine's state is off-heap. */
     private static final List<String> OWN = List.of("-Xms512m", "-Xmx512m", "-XX:+UseSerialGC");
 
     private ForkArguments() {}
@@ -25,16 +25,12 @@ public final class ForkArguments {
         return from(ManagementFactory.getRuntimeMXBean().getInputArguments());
     }
 
-    /**
-     * What a JVM needs that is not started by JMH: heap and collector are left to it.
-     *
-     * @return arguments of this JVM that concern Agrona, the tables and the codecs.
-     */
+    /** Returns this JVM's flags for Agrona, the tables and the codecs, without heap or collector options. */
     public static List<String> taken() {
         return having(ManagementFactory.getRuntimeMXBean().getInputArguments(), TAKEN);
     }
 
-    /** What a JVM has besides where it runs our code, as servers do: arguments of this JVM that concern the compiler. */
+    /** Returns this JVM's JIT tuning flags, for child JVMs that run Stowage's code. */
     public static List<String> compiler() {
         return having(ManagementFactory.getRuntimeMXBean().getInputArguments(), List.of(COMPILER));
     }

@@ -8,7 +8,10 @@ import java.net.ServerSocket;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Ports on loopback, free for UDP and TCP, for servers that are killed and started again. They lie below those that the system hands out, which a client might get meanwhile. */
+/**
+ * Finds loopback ports that are free for UDP and TCP. They are below the ephemeral range, so that no client takes one
+ * while its server restarts.
+ */
 public final class Ports {
     private static final int FIRST_PORT = 20_000;
     private static final int LAST_PORT = 30_000;
@@ -16,7 +19,10 @@ public final class Ports {
 
     private Ports() {}
 
-    /** From a place of this process on: members of a run beside this one take their ports only when they have come up. */
+    /**
+     * Returns the first of {@code count} consecutive free ports. The search starts at an offset derived from the
+     * process id, because a concurrent run may have chosen ports that it has not bound yet.
+     */
     public static int inARow(final int count) {
         final int places = (LAST_PORT - FIRST_PORT) / count;
         final int place = (int) (ProcessHandle.current().pid() % places);

@@ -6,16 +6,19 @@ import java.nio.file.Path;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
-/** A folder for one run, which leaves nothing behind: a journal of gigabytes must not stay where somebody cuts the run short. */
+/**
+ * A temporary directory for one run. It is also deleted at JVM shutdown, so that an interrupted run does not leave
+ * gigabytes of journal behind.
+ */
 public final class RunDirectory implements AutoCloseable {
     private final Path path;
     private final Thread cleaner;
 
     /**
-     * Makes it.
+     * Creates the directory.
      *
-     * @param parent null: that of temporary files.
-     * @throws BenchException if it cannot be made.
+     * @param parent the parent directory, or null for the system's temporary directory.
+     * @throws BenchException if it cannot be created.
      */
     public RunDirectory(final @Nullable Path parent) {
         path = newIn(parent);
@@ -24,11 +27,10 @@ public final class RunDirectory implements AutoCloseable {
     }
 
     /**
-     * A folder that stays until the caller deletes it.
+     * Creates an empty directory that the caller must delete.
      *
-     * @param parent null: that of temporary files.
-     * @return new and empty.
-     * @throws BenchException if it cannot be made.
+     * @param parent the parent directory, or null for the system's temporary directory.
+     * @throws BenchException if it cannot be created.
      */
     public static Path newIn(final @Nullable Path parent) {
         try {
@@ -44,7 +46,7 @@ public final class RunDirectory implements AutoCloseable {
         }
     }
 
-    /** Where it is. */
+    /** Returns the directory's path. */
     public Path path() {
         return path;
     }

@@ -27,12 +27,12 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the rows with the parts of their own benchmarks. */
+/** Produces the README's comparison table from parts of the placement, durable load and recovery benchmarks. */
 public final class HeadlineBenchmark {
-    /** What each system does if it is not told otherwise. */
+    /** The default placement policy of each system. */
     private static final List<String> POLICIES = List.of("hdfs-default", "ozone-rack-aware");
 
-    /** How many times as fast as each peer the keeper should be with prefetching. */
+    /** The target throughput of a prefetching keeper, as a multiple of each peer's. */
     private static final Map<String, Integer> PREFETCHING_TARGETS = Map.of("hdfs", 50, "ozone", 3);
 
     private static final int CLIENTS = 8;
@@ -44,11 +44,11 @@ public final class HeadlineBenchmark {
     private final PrintStream progress;
     private final List<String> notes = new ArrayList<>();
 
-    /** How much is measured. */
+    /** The scale of a run. */
     public enum Size {
-        /** For figures. */
+        /** A full measurement. */
         FULL(10_000, 20_000, 5, 1_000, 36, 3),
-        /** To show that everything runs. */
+        /** A smoke test. */
         QUICK(100, 640, 3, 100, 1, 1);
 
         private final int choiceChunks;
@@ -81,10 +81,10 @@ public final class HeadlineBenchmark {
     }
 
     /**
-     * Runs it, and leaves nothing behind.
+     * Runs the benchmark, and deletes its files.
      *
-     * @param directory on the disk that gets the logs; null: that of temporary files.
-     * @param peers     gives the class path of {@code bench/peers}, or throws a {@link BenchException} that says why not.
+     * @param directory a directory on the disk to log to, or null for the system's temporary directory.
+     * @param peers supplies the class path of {@code bench/peers}, or throws a {@link BenchException}.
      */
     public static HeadlineReport run(
             final Size size, final @Nullable Path directory, final Supplier<String> peers, final PrintStream progress) {
@@ -167,7 +167,7 @@ public final class HeadlineBenchmark {
         return row;
     }
 
-    /** The peers' figures are those for one extent a request in the row without prefetching. */
+    /** Returns the prefetching row. It reuses the peers' figures for one extent per request. */
     static Row prefetching(final DurableReport report) {
         final Row row = new Row(
                 "extents a second, one a call with prefetching, " + CLIENTS + " clients", 0, new LinkedHashMap<>());
@@ -198,7 +198,7 @@ public final class HeadlineBenchmark {
         return row;
     }
 
-    /** A name such as {@code hdfs-default} begins with its system. */
+    /** Adds a figure to the column of the system that prefixes {@code name}, as in {@code hdfs-default}. */
     private static void add(final Row row, final String name, final double figure) {
         row.figures()
                 .computeIfAbsent(name.split("-", 2)[0], _ -> new ArrayList<>())

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Stowage beside its peers.
+ * The comparison of Stowage with HDFS, Ozone and Ceph.
  *
- * @param prefetchingRatios   of the row with prefetching, for each peer that ran.
- * @param floorSyncsPerSecond of the disk that had the logs.
- * @param notes               on what was left out, or is not alike.
+ * @param prefetchingRatios Stowage's throughput with prefetching, relative to each peer that ran.
+ * @param floorSyncsPerSecond the fdatasync rate of the log disk.
+ * @param notes remarks on skipped measurements and differences between the systems.
  */
 public record HeadlineReport(
         List<Row> rows, List<Ratio> prefetchingRatios, double floorSyncsPerSecond, List<String> notes, Machine machine)
@@ -23,10 +23,10 @@ public record HeadlineReport(
     private static final List<String> SYSTEMS = List.of("stowage", "hdfs", "ozone", "ceph");
 
     /**
-     * One comparison.
+     * One row of the comparison.
      *
-     * @param decimals that are worth printing.
-     * @param figures  by system: one, or one for each size of request. A system that was not measured is missing.
+     * @param decimals the number of decimal places to print.
+     * @param figures for each measured system, one figure, or one per request size.
      */
     public record Row(String title, int decimals, Map<String, List<Double>> figures) {
         String cell(final String system) {
@@ -38,7 +38,7 @@ public record HeadlineReport(
         }
     }
 
-    /** Stowage's throughput over a peer's: the median of the ratios within a round. */
+    /** Stowage's throughput divided by a peer's, as the median of the per-round ratios. */
     public record Ratio(String peer, double ratio, int target) {}
 
     @Override

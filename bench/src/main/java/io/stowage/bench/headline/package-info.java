@@ -1,4 +1,4 @@
-/** The table in the README: a part of each of three benchmarks, with the peers beside us. */
+/** Produces the README's comparison of Stowage with other systems. */
 @NullMarked
 package io.stowage.bench.headline;
 

@@ -2,12 +2,12 @@ package io.stowage.bench.journal;
 
 import org.agrona.DirectBuffer;
 
-/** One way to append commands to a new file or queue. Closing it gives the file up. Single-threaded. */
+/** An implementation under test that appends commands to a new file or queue. Single-threaded. */
 interface Appending extends AutoCloseable {
     /** Appends one command. */
     void append(DirectBuffer command, int length);
 
-    /** What was appended since the last call belongs together. */
+    /** Ends the batch of commands appended since the previous call. */
     void endBatch();
 
     @Override

@@ -12,7 +12,7 @@ import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The floor of group commit: the bytes of a batch written into a file with blocks of its own, then fdatasync. */
+/** The baseline for group commit: writes each batch to a preallocated file, then calls fdatasync. */
 final class ForcedFile implements Appending {
     private static final int MAX_BATCH_BYTES = 1 << 20;
 
@@ -25,7 +25,7 @@ final class ForcedFile implements Appending {
     ForcedFile(final Path file, final long maxBytes) {
         try {
             Files.createFile(file);
-            // Where the file system cannot allot, the floor is that of a growing file.
+            // If the file system cannot preallocate, the baseline uses a growing file.
             Preallocation.extend(file, maxBytes);
             channel = FileChannel.open(file, StandardOpenOption.WRITE);
         } catch (final IOException e) {

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Appends the same commands in each way, in turns, into new files each time. */
+/** Appends the same commands with each implementation in alternating turns, each time to new files. */
 public final class JournalBenchmark {
     private static final int[] BATCH_SIZES = {1, 20, 200};
     private static final long SEED = 5707;
@@ -38,11 +38,7 @@ public final class JournalBenchmark {
         }
     }
 
-    /**
-     * Runs it, and leaves nothing behind.
-     *
-     * @param progress told what goes on, a line a step.
-     */
+    /** Runs the benchmark, and deletes its files. */
     public static JournalReport run(final JournalOptions options, final PrintStream progress) {
         try (RunDirectory directory = new RunDirectory(options.directory())) {
             return new JournalBenchmark(options, directory.path(), progress).measure();
@@ -105,7 +101,10 @@ public final class JournalBenchmark {
                 1 / own.ratioTo(floor));
     }
 
-    /** Time of a turn without opening and closing, nanoseconds. The first batch creates what there is to create. */
+    /**
+     * Returns the nanoseconds to append the batches. Opening, closing and an initial batch that creates the files are
+     * not timed.
+     */
     private long turn(final Function<Path, Appending> way, final int batch, final int batches) {
         final Path path = directory.resolve("turn-" + files++);
         final long elapsed;

@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the journal is measured.
+ * Options of the journal benchmark.
  *
- * @param commandBytes length of each command, bytes.
- * @param roundBytes   of commands that each contestant appends in a turn, bytes.
- * @param commits      batches that each contestant makes durable in a turn.
- * @param rounds       turns of each that count; one more warms up.
- * @param directory    for the files, which are deleted; null: a temporary one.
+ * @param commandBytes the length of each command.
+ * @param roundBytes the bytes that each implementation appends per round.
+ * @param commits the batches that each implementation syncs per round.
+ * @param rounds the number of measured rounds, after one for warm-up.
+ * @param directory the parent of the run's directory, or null for the system's temporary directory.
  */
 public record JournalOptions(
         int commandBytes,

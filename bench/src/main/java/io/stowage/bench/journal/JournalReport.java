@@ -5,14 +5,7 @@ import io.stowage.bench.output.Report;
 import io.stowage.bench.output.ReportText;
 import java.util.List;
 
-/**
- * What the journal costs beside its floors.
- *
- * @param appends    of each size of a batch.
- * @param commits    of each size of a batch.
- * @param options    how it was measured.
- * @param fileSystem type of the file system.
- */
+/** Results of the journal benchmark, with one append row and one commit row per batch size. */
 public record JournalReport(
         List<Append> appends, List<Commit> commits, JournalOptions options, String fileSystem, Machine machine)
         implements Report {
@@ -21,25 +14,25 @@ public record JournalReport(
     private static final double COMMIT_TARGET = 0.8;
 
     /**
-     * Appending, nothing forced. Times are medians of the rounds, ratios medians of the ratios within a round.
+     * The time per appended command without syncs. Times and ratios are medians over the rounds.
      *
-     * @param batch       commands in a batch.
-     * @param copyNs      of a command copied into a mapped file.
-     * @param chronicleNs of a command as an excerpt of its own.
-     * @param ownNs       of a command in our journal.
-     * @param toCopy      ours by the copy.
-     * @param toChronicle ours by the excerpt.
+     * @param batch the commands per batch.
+     * @param copyNs the time to copy into a mapped file.
+     * @param chronicleNs the time with one Chronicle excerpt per command.
+     * @param ownNs the time of Stowage's journal.
+     * @param toCopy Stowage's time divided by the copy's.
+     * @param toChronicle Stowage's time divided by Chronicle's.
      */
     public record Append(
             int batch, double copyNs, double chronicleNs, double ownNs, double toCopy, double toChronicle) {}
 
     /**
-     * Group commit.
+     * Group commit throughput in batches per second.
      *
-     * @param batch          commands in a batch.
-     * @param floorPerSecond batches written and forced.
-     * @param ownPerSecond   batches of our journal.
-     * @param share          ours of the floor, median of the ratios within a round.
+     * @param batch the commands per batch.
+     * @param floorPerSecond the rate of plain writes with fdatasync.
+     * @param ownPerSecond the rate of Stowage's journal.
+     * @param share Stowage's rate divided by the baseline's, as the median over the rounds.
      */
     public record Commit(int batch, double floorPerSecond, double ownPerSecond, double share) {}
 

@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The floor of appending: the bytes of the commands, one behind the other, copied into a mapped file with blocks of its own. */
+/** The baseline for appends: copies commands sequentially into a preallocated, memory-mapped file. */
 final class MappedCopy implements Appending {
     /** As large as a block of the journal. */
     private static final long WINDOW_BYTES = 64L << 20;
@@ -28,7 +28,7 @@ final class MappedCopy implements Appending {
     MappedCopy(final Path file, final long maxBytes) {
         try {
             Files.createFile(file);
-            // As our journal has them; where the file system cannot allot, neither does.
+            // Preallocate as the journal does, if the file system supports it.
             Preallocation.extend(file, BitUtil.align(maxBytes, WINDOW_BYTES));
             channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
             mapped = channel.map(MapMode.READ_WRITE, windowStart, WINDOW_BYTES);
@@ -61,7 +61,7 @@ final class MappedCopy implements Appending {
 
     @Override
     public void endBatch() {
-        // A copy knows no batches.
+        // A plain copy has no batches.
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.stowage.server.journal.SyncLevel;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
-/** Ours: batches with a checksum, as the server writes them. */
+/** Appends checksummed batches to Stowage's journal, as the server does. */
 final class OwnJournal implements Appending {
     private static final long SESSION = 7;
 

@@ -7,7 +7,7 @@ import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 import org.agrona.DirectBuffer;
 
-/** The peer of appending: Chronicle Queue as its manual shows it, one excerpt a command, no checksum. */
+/** Appends with Chronicle Queue's standard API: one excerpt per command, without a checksum. */
 final class PlainChronicle implements Appending {
     private final ChronicleQueue queue;
     private final ExcerptAppender appender;

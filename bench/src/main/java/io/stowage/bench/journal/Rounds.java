@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.LongArrayList;
 
-/** Times of one contestant, one a round. */
+/** The times of one implementation, one per round. */
 final class Rounds {
     private final LongArrayList times = new LongArrayList();
 
-    /** Takes a time, unless the round only warms up. */
+    /** Records a time. Negative rounds are warm-up, and are ignored. */
     void add(final int round, final long time) {
         if (round >= 0) {
             times.addLong(time);
@@ -20,7 +20,7 @@ final class Rounds {
         return Numbers.median(times, Long::doubleValue);
     }
 
-    /** Median over the rounds of the ratio within a round. */
+    /** Returns the median of the per-round ratios of these times to the baseline's. */
     double ratioTo(final Rounds floor) {
         final List<Double> ratios = new ArrayList<>();
         for (int i = 0; i < times.size(); i++) {

@@ -5,7 +5,10 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** How often a disk takes a small write with its fdatasync: a client that waits for each gets no more answers than that. */
+/**
+ * Measures a disk's rate of small writes with fdatasync, which limits the throughput of a client that waits for each
+ * reply.
+ */
 public final class SyncFloor {
     private static final int RECORD_BYTES = 128;
     private static final long FILE_BYTES = 16 << 20;
@@ -13,9 +16,9 @@ public final class SyncFloor {
     private SyncFloor() {}
 
     /**
-     * Measures for a slice of time.
+     * Returns the syncs per second over the given time.
      *
-     * @param file that is made, and deleted again.
+     * @param file a file to create and then delete.
      */
     public static double perSecond(final Path file, final long sliceNs) {
         final UnsafeBuffer record = new UnsafeBuffer(new byte[RECORD_BYTES]);

@@ -1,6 +1,6 @@
 /**
- * The journal beside its floors: appending beside a copy into a mapped file and beside Chronicle Queue used the plain way, group
- * commit beside fdatasync, replay beside reading alone. Contestants take turns, so that a noisy machine hits all of them.
+ * Compares journal appends with a memory-mapped copy and plain Chronicle Queue, and group commit with fdatasync. The
+ * implementations alternate, so that noise affects them equally.
  */
 @NullMarked
 package io.stowage.bench.journal;

@@ -29,7 +29,10 @@ import java.util.stream.LongStream;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Causes the events one after the other, and fails unless it sees the effect of each. Single-threaded. */
+/**
+ * Triggers cluster events such as a rebuild or a failover in sequence, and fails unless each has its expected effect.
+ * Single-threaded.
+ */
 final class Events {
     private static final int FRAME_BYTES = 512;
     private static final long DEADLINE_NS = TimeUnit.MINUTES.toNanos(2);
@@ -63,7 +66,7 @@ final class Events {
         this.progress = progress;
     }
 
-    /** Balance must be paused. All allocations that were due in the periods have completed when this returns. */
+    /** Runs all events, and waits for every allocation that was due during them. Balance must be paused beforehand. */
     List<Period> run() {
         progress.println("bench: warming up");
         await("the keepers to start", () -> tables.stream().allMatch(WatchedTable::hasKeeperStarted));
@@ -90,7 +93,10 @@ final class Events {
         begunNs = endNs;
     }
 
-    /** Waits for the backlog too, so that it is not charged to the next event. */
+    /**
+     * Waits for the backlog, so that it is not charged to the next event, and for the period's minimum duration.
+     * Returns the end time.
+     */
     private long finishPeriod() {
         awaitAllocations(System.nanoTime());
         await("the end of the period", this::isTimeUp);
@@ -111,7 +117,7 @@ final class Events {
         return scrapes + " of both metrics pages, " + Numbers.format("%,d", bytes / scrapes) + " bytes each time";
     }
 
-    /** Only a leader exports the metrics of racks and chunks. Returns the page's length. */
+    /** Reads a metrics page from the leader, which alone exports rack and chunk metrics, and returns its length. */
     private long scrape(final HttpClient http, final String path, final String metricPrefix) {
         final URI page = URI.create("http://"
                 + MemberEndpoints.parse(cluster.members())

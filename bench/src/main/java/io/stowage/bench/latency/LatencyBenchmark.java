@@ -21,7 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.IoUtil;
 
-/** Two keepers, one with prefetching and one without, allocate at the same rate and time, so both see the same {@link Events}. */
+/**
+ * Measures allocation latency with and without prefetching. Two keepers allocate concurrently at the same rate, so both
+ * see the same {@link Events}.
+ */
 public final class LatencyBenchmark {
     private static final int PREFETCHING_EM = BenchFleet.FILLING_EM + 1;
     private static final int ROUND_TRIP_EM = PREFETCHING_EM + 1;
@@ -44,7 +47,7 @@ public final class LatencyBenchmark {
         this.progress = progress;
     }
 
-    /** Runs it. The members' files and logs are kept only if it fails. */
+    /** Runs the benchmark. The members' files and logs are kept only if it fails. */
     public static LatencyReport run(final LatencyOptions options, final PrintStream progress) {
         final Path directory = RunDirectory.newIn(options.directory());
         final FleetShape shape = new FleetShape(options.chunks());
@@ -85,7 +88,10 @@ public final class LatencyBenchmark {
         }
     }
 
-    /** Balance is to start as soon as it is resumed, and prefetching needs the newest feature level. */
+    /**
+     * Pauses balance, configures it to start promptly when resumed, and waits for the newest feature level, which
+     * prefetching needs.
+     */
     private static void prepare(final BlockingOperator operator) {
         operator.command(() -> operator.client().pauseRebalance(true)).orThrow();
         operator.configure(ConfigKey.TOPOLOGY_STABLE_MS, 0).orThrow();

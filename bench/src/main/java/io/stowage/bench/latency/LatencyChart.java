@@ -21,11 +21,7 @@ public final class LatencyChart {
 
     private LatencyChart() {}
 
-    /**
-     * Writes the picture of a run.
-     *
-     * @param directory to write to; created if it is missing.
-     */
+    /** Writes {@code latency.svg}, creating the directory if needed. */
     public static void write(final LatencyReport report, final Path directory) {
         final XYChart chart = new XYChartBuilder()
                 .width(Look.WIDTH)

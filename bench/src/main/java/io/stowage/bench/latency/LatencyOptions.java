@@ -40,7 +40,9 @@ public record LatencyOptions(
         return isQuick ? PATIENT : MemberTimes.DEFAULT;
     }
 
-    /** Three members that force each write to disk, with enough heap for the metrics of every chunk. */
+    /**
+     * Returns options for three members that force each write to disk, with enough heap for the metrics of every chunk.
+     */
     ClusterOptions cluster() {
         return ClusterOptions.durable(3, chunks, List.of("-Xmx1g"));
     }

@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /**
- * Allocation latencies, from the time at which each was due.
+ * Allocation latencies, measured from when each allocation was due.
  *
- * @param rate     allocations per second of each keeper.
- * @param total    over all events.
- * @param timeline the longest latencies of each quarter of a second.
+ * @param rate allocations per second of each keeper.
+ * @param total the latencies over all events.
+ * @param timeline the longest latencies in each 250 ms.
  */
 public record LatencyReport(
         int rate,
@@ -33,17 +33,17 @@ public record LatencyReport(
     private static final String MS = "%,.3f";
 
     /**
-     * The allocations of one thread that were due in a period.
+     * The latency distribution of one thread's allocations in a period.
      *
-     * @param waited those that were not complete when the call returned: they needed a round trip.
+     * @param waited allocations that were incomplete when the call returned, because they needed a round trip.
      */
     public record Figures(
             int allocations, int waited, long p50Ns, long p90Ns, long p99Ns, long p999Ns, long p9999Ns, long maxNs) {}
 
     /**
-     * The three threads in one period.
+     * The latencies of both keepers and the baseline in one period.
      *
-     * @param baseline of a thread that keeps the same schedule and does nothing.
+     * @param baseline the delays of a thread that keeps the same schedule and does nothing.
      */
     public record Comparison(Figures prefetching, Figures roundTrip, Figures baseline) {}
 
@@ -56,7 +56,7 @@ public record LatencyReport(
     public record Event(
             String name, String evidence, long elections, double fromSecond, double toSecond, Comparison latency) {}
 
-    /** A point of the timeline. */
+    /** The longest latencies in one interval of the timeline. */
     public record Peak(double second, long prefetchingNs, long roundTripNs, long baselineNs) {}
 
     static LatencyReport of(

@@ -15,16 +15,16 @@ import java.util.function.LongFunction;
 
 /** Runs a {@link Schedule} on its own thread. It sleeps between allocations, because spinning would take a core from the members. */
 final class LoadThread implements AutoCloseable {
-    /** A keeper's stock covers so many seconds of demand. */
+    /** The seconds of demand that a keeper's stock covers. */
     private static final int STOCK_SECONDS = 20;
 
-    /** When the thread is behind its schedule. */
+    /** The maximum number of allocations between polls when the thread is behind schedule. */
     private static final int CALLS_PER_POLL = 64;
 
     private static final long REPLY_POLL_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final long IDLE_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** So small that the pool does not fill up. */
+    /** Small extents, so that the pool does not fill up. */
     private static final ExtentKind KIND = ExtentKind.replicas(BenchFleet.THICK, 1 << 20, Grants.REPLICAS);
 
     private final CompletableFuture<Schedule> result = new CompletableFuture<>();
@@ -38,7 +38,7 @@ final class LoadThread implements AutoCloseable {
                 task -> Thread.ofPlatform().daemon().name(name).start(task));
     }
 
-    /** Allocates through a keeper, once that has connected. */
+    /** Starts a thread that connects a keeper and allocates through it. */
     static LoadThread ofKeeper(
             final SessionContext session, final WatchedTable table, final int rate, final boolean prefetches) {
         final ExtentKeeper.Context context = new ExtentKeeper.Context(session, table, table)
@@ -50,7 +50,10 @@ final class LoadThread implements AutoCloseable {
         });
     }
 
-    /** Does nothing when an allocation is due, and so shows the delays of timer, scheduler and garbage collector. */
+    /**
+     * Starts a thread that keeps the schedule without allocating, which shows timer, scheduler and garbage collector
+     * delays.
+     */
     static LoadThread ofBaseline(final int rate) {
         return new LoadThread(
                 "bench-baseline", thread -> thread.run(rate, CompletableFuture::completedFuture, () -> 0));
@@ -74,12 +77,12 @@ final class LoadThread implements AutoCloseable {
         return schedule;
     }
 
-    /** Whether all allocations that were due before a time have completed. */
+    /** Returns whether all allocations that were due before {@code timeNs} have completed. */
     boolean hasCompleted(final long timeNs) {
         return isRunning && completeUntilNs - timeNs >= 0;
     }
 
-    /** Fails if the thread has. */
+    /** Throws if the thread has failed. */
     void requireRunning() {
         if (result.isCompletedExceptionally()) {
             throw new BenchException("the load has stopped: " + result.exceptionNow(), result.exceptionNow());

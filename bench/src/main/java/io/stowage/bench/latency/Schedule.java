@@ -27,9 +27,9 @@ final class Schedule {
     private @Nullable Throwable failure;
 
     /**
-     * The first allocation is due now.
+     * Starts the schedule with the first allocation due now.
      *
-     * @param allocator starts the allocation with a number, and completes it on this thread.
+     * @param allocator starts the allocation with the given sequence number. It must complete on this thread.
      */
     Schedule(final int rate, final NanoClock clock, final LongFunction<CompletableFuture<?>> allocator) {
         this.rate = rate;
@@ -38,7 +38,9 @@ final class Schedule {
         startNs = clock.nanoTime();
     }
 
-    /** Starts the next allocation if it is due, and returns how many it started. Fails if an allocation has. */
+    /**
+     * Starts the next allocation if it is due, and returns the number started. Throws if an earlier allocation failed.
+     */
     int poll() {
         if (failure != null) {
             throw new BenchException("an allocation failed: " + failure.getMessage(), failure);
@@ -72,12 +74,12 @@ final class Schedule {
         return oldestOutstanding < latenciesNs.size();
     }
 
-    /** All allocations that were due before this time have completed. */
+    /** Returns the time before which all due allocations have completed. */
     long completeUntilNs() {
         return dueNs(oldestOutstanding);
     }
 
-    /** The allocations that were due in a period, without its end. They must have completed. */
+    /** Summarises the allocations due from {@code fromNs} to {@code toNs}, exclusive. They must have completed. */
     LatencyReport.Figures figures(final long fromNs, final long toNs) {
         final int first = firstDueAt(fromNs);
         final int end = firstDueAt(toNs);

@@ -29,7 +29,7 @@ final class WatchedTable extends MemoryTable {
 
     private static final ExtentKind KIND = ExtentKind.replicas(BenchFleet.THICK, Coding.EXTENT_BYTES, Grants.REPLICAS);
 
-    /** No data is copied: a copy only takes this time. */
+    /** Simulates the duration of a copy. No data is copied. */
     private static final Executor COPY_TIME =
             CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
 
@@ -40,7 +40,7 @@ final class WatchedTable extends MemoryTable {
     private final AtomicLong copied = new AtomicLong();
     private final AtomicLong unlisted = new AtomicLong();
 
-    /** The chunks are those of the shape, in its order. The first one is watched. */
+    /** Creates the table for chunk ids in the shape's order. The first chunk is the watched one. */
     WatchedTable(final FleetShape shape, final int[] chunks) {
         watchedChunk = chunks[0];
         unlisted.set(chunks.length);
@@ -82,7 +82,7 @@ final class WatchedTable extends MemoryTable {
         return super.list(chunk);
     }
 
-    /** A keeper begins by listing every disk. */
+    /** Returns whether the keeper has listed every disk, as it does at startup. */
     boolean hasKeeperStarted() {
         return unlisted.get() <= 0;
     }
@@ -99,7 +99,7 @@ final class WatchedTable extends MemoryTable {
         return onWatchedChunk.get();
     }
 
-    /** Segments that have been saved on another chunk. */
+    /** Returns the number of segments that have moved to another chunk. */
     long copiedSegments() {
         return copied.get();
     }

@@ -1,4 +1,7 @@
-/** The latency of allocations through the keeper, with and without prefetching, while a cluster goes through its usual events. */
+/**
+ * Measures keeper allocation latency, with and without prefetching, during rebuilds, balance, snapshots and leader
+ * changes.
+ */
 @NullMarked
 package io.stowage.bench.latency;
 

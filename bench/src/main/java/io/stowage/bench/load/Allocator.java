@@ -1,15 +1,15 @@
 package io.stowage.bench.load;
 
-/** A whole system that places extents of three replicas. It runs until it is closed. */
+/** A system under test that places extents with three replicas. It runs until it is closed. */
 interface Allocator extends AutoCloseable {
     /**
-     * Has it asked for a slice of time.
+     * Sends requests for the given time, and returns the counts.
      *
-     * @throws io.stowage.bench.harness.BenchException if it refused, named a node twice, or has stopped.
+     * @throws io.stowage.bench.harness.BenchException if the system refuses, picks a node twice, or has stopped.
      */
     Turn take(Demand demand, long sliceNs);
 
-    /** Whether the log can have held all that was answered in a turn. */
+    /** Returns whether there were enough log records and syncs for every reply in the turn to be durable. */
     default boolean isDurable(final Turn turn, final Demand demand) {
         return turn.isDurable(demand);
     }

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 
-/** One kind of load: what server and echo showed, round by round. */
+/** Collects the per-round samples of the server and the echo for one workload. */
 public final class Contest {
     private final String load;
     private final Loop loop;
     private final List<Sample> server = new ArrayList<>();
     private final List<Sample> echo = new ArrayList<>();
 
-    /** A kind of load. */
+    /** Creates an empty comparison for the named workload. */
     public Contest(final String load, final Loop loop) {
         this.load = load;
         this.loop = loop;
@@ -23,21 +23,21 @@ public final class Contest {
         return load;
     }
 
-    /** How the load is made. */
+    /** Returns the load generator. */
     public Loop loop() {
         return loop;
     }
 
-    /** Takes a round. */
+    /** Adds the samples of one round. */
     public void add(final Sample ofServer, final Sample ofEcho) {
         server.add(ofServer);
         echo.add(ofEcho);
     }
 
     /**
-     * Server over echo, round by round, for each round has its own noise.
+     * Divides the server's figure by the echo's within each round, because noise varies between rounds.
      *
-     * @param lessIsBetter whether the median must not exceed it, or must reach it.
+     * @param lessIsBetter whether the target is an upper limit for the median instead of a lower one.
      */
     public LoadReport.Ratio ratio(
             final String name, final ToDoubleFunction<Sample> figure, final double target, final boolean lessIsBetter) {
@@ -56,12 +56,12 @@ public final class Contest {
                 lessIsBetter ? median <= target : median >= target);
     }
 
-    /** Over all rounds. */
+    /** Returns the server's latencies over all rounds. */
     Histogram latenciesOfServer() {
         return latencies(server);
     }
 
-    /** Over all rounds. */
+    /** Returns the echo's latencies over all rounds. */
     Histogram latenciesOfEcho() {
         return latencies(echo);
     }
@@ -72,7 +72,7 @@ public final class Contest {
         return all;
     }
 
-    /** Figures of server and echo, over all rounds. */
+    /** Returns the figures of the server and the echo over all rounds. */
     public List<LoadReport.Figures> figures() {
         return List.of(figures("server", server), figures("echo", echo));
     }

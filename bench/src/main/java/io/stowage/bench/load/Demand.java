@@ -1,18 +1,18 @@
 package io.stowage.bench.load;
 
 /**
- * Who asks for how much.
+ * The shape of a closed-loop workload.
  *
- * @param clients each of which waits for its answer before it asks again.
- * @param extents of a request.
+ * @param clients the number of clients, each with one request in flight.
+ * @param extents the extents per request.
  */
 public record Demand(int clients, int extents) {
-    /** Whether a request is for one extent, as a call of the keeper is. */
+    /** Returns whether each request is for one extent, like a keeper call. */
     public boolean isSingle() {
         return extents == 1;
     }
 
-    /** For people. */
+    /** Returns a label such as "8 clients x 64". */
     public String text() {
         return clients + (clients == 1 ? " client x " : " clients x ") + extents;
     }

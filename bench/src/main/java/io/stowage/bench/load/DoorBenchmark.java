@@ -22,16 +22,17 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /**
- * The ways to one server, turn by turn: Aeron's IPC, Aeron's UDP, and frames through the door for TLS, with an echo over TLS as the floor. Each way
- * has an extent manager of its own, and the SDK's session. The server has its own threads, as by default: the door cannot be invoked.
+ * Compares Aeron IPC, Aeron UDP and TLS against one server in alternating turns, with a TLS echo as the baseline. Each
+ * transport has its own extent manager and SDK session. The server uses its default threads, because the TLS listener
+ * has no invoker mode.
  */
 public final class DoorBenchmark implements AutoCloseable {
     private static final List<Integer> EXTENTS = List.of(1, 64);
 
-    /** For each size: round trips and a pipeline on three ways, and round trips of the echo. */
+    /** Per request size: round trips and a pipeline on each of three transports, plus round trips of the echo. */
     private static final long SLICES_PER_ROUND = 7L * EXTENTS.size();
 
-    /** Short turns, so that the ways of a round meet the same noise. */
+    /** Turns are short, so that all transports in a round see similar noise. */
     private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final int MIN_ROUNDS = 3;
@@ -45,7 +46,7 @@ public final class DoorBenchmark implements AutoCloseable {
     private final LoadedServer server;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
-    /** All ways, with requests of one size. */
+    /** All transports for one request size. */
     private record Field(Way ipc, Way udp, Way tls, Way echo) {
         List<Way> ways() {
             return List.of(ipc, udp, tls, echo);
@@ -64,9 +65,9 @@ public final class DoorBenchmark implements AutoCloseable {
     }
 
     /**
-     * Runs it, and leaves nothing behind.
+     * Runs the benchmark, and deletes its files.
      *
-     * @throws BenchException if a command was refused, not answered, or the server stopped.
+     * @throws BenchException if a command is refused or unanswered, or the server stops.
      */
     public static DoorReport run(final LoadOptions options, final PrintStream progress) {
         try (RunDirectory directory = new RunDirectory(options.directory());
@@ -82,7 +83,7 @@ public final class DoorBenchmark implements AutoCloseable {
         final long allNs = TimeUnit.SECONDS.toNanos(options.seconds());
         final int rounds = (int) Math.max(MIN_ROUNDS, allNs / (SLICES_PER_ROUND * SLICE_NS));
         final long sliceNs = allNs / (rounds * SLICES_PER_ROUND);
-        // Half as long as the measurement: the JVM has TLS and Netty to compile, beside busy threads.
+        // The warm-up is long because the JIT must compile TLS and Netty while other threads are busy.
         for (int round = 0; round < rounds / 2; round++) {
             progress.println("bench: warming up");
             ways.forEach(way -> way.takeTurn(sliceNs));

@@ -6,19 +6,25 @@ import io.stowage.bench.output.ReportText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the ways to one server showed. Look at the ratios first: all ways had the same machine at nearly the same time. */
+/**
+ * Results of the transport comparison. The ratios are the most reliable figures, because they compare measurements from
+ * the same round.
+ */
 public record DoorReport(List<Ratio> ratios, List<Figures> figures, Setup setup, Machine machine) implements Report {
     private static final double NS_PER_MICRO = 1_000.0;
 
-    /** A figure of TLS over that of another way, with so many extents a request; median, least and greatest of the rounds. */
+    /**
+     * A TLS figure divided by that of the transport {@code over}, for one request size: the median, minimum and maximum
+     * of the rounds.
+     */
     public record Ratio(String name, String over, int extents, double median, double min, double max) {}
 
     /**
-     * One way with so many extents a request, over all rounds.
+     * The results of one transport and request size.
      *
-     * @param roundTrips       of reservations that were timed.
-     * @param p50Ns            median of the rounds: over all round trips the quick rounds would count for more.
-     * @param extentsPerSecond reserved, and as many given back, with a window of commands in flight; median of the rounds. Null for the echo.
+     * @param roundTrips the number of timed reservations.
+     * @param p50Ns the median of the rounds' medians; pooling the samples would give fast rounds more weight.
+     * @param extentsPerSecond the median pipelined rate of reserved extents, which are also freed. Null for the echo.
      */
     public record Figures(
             String way,

@@ -22,19 +22,19 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extents placed and durable a second: our server and the services of other systems, each with its log on the same disk. All stay up for the whole run,
- * and take turns. A peer that fails is noted and left out; if ours fails, the run does.
+ * Compares the durable placements per second of Stowage and other systems, which log to the same disk and are measured
+ * in turns. A failing peer is skipped with a note; a Stowage failure ends the run.
  */
 public final class DurableBenchmark implements AutoCloseable {
-    /** The name of Stowage's figures through a keeper with prefetching. */
+    /** The system name for Stowage used through a prefetching keeper. */
     public static final String PREFETCHING = "stowage-prefetching";
 
     private static final String OURS = "stowage";
 
-    /** Ozone's storage container manager leaves the record of a block to another service. */
+    /** Ozone's SCM does not count as durable, because another service records its blocks. */
     private static final List<Peer> PEERS = List.of(new Peer("hdfs-namenode", true), new Peer("ozone-scm", false));
 
-    /** The turns of the peers and the keepers are so many times as long while they warm up: they have far more code to compile. */
+    /** The factor by which the warm-up turns of peers and keepers are longer. They have far more code to compile. */
     private static final int PEER_WARM_UP = 2;
 
     private static final long MAX_SLICE_NS = TimeUnit.MILLISECONDS.toNanos(800);
@@ -47,12 +47,12 @@ public final class DurableBenchmark implements AutoCloseable {
     private final List<String> notes = new ArrayList<>();
 
     /**
-     * How to compare.
+     * Options of the comparison.
      *
-     * @param seconds   of all turns together; the warm-up comes on top, and takes longer.
-     * @param chunks    and as many data nodes.
-     * @param idle      of our server and of its clients' thread.
-     * @param directory on the disk that gets the logs; null: that of temporary files.
+     * @param seconds the total measurement time, excluding the longer warm-up.
+     * @param chunks the number of chunks, and of the peers' DataNodes.
+     * @param idle the idle strategy of Stowage's server and clients.
+     * @param directory a directory on the disk to log to, or null for the system's temporary directory.
      */
     public record Options(
             List<Demand> demands,
@@ -71,16 +71,16 @@ public final class DurableBenchmark implements AutoCloseable {
     }
 
     /**
-     * Runs it, and leaves nothing behind.
+     * Runs the benchmark, and deletes its files.
      *
-     * @param peers gives the class path of {@code bench/peers}, or throws a {@link BenchException} that says why not.
+     * @param peers supplies the class path of {@code bench/peers}, or throws a {@link BenchException}.
      */
     public static DurableReport run(final Options options, final Supplier<String> peers, final PrintStream progress) {
         final FleetShape shape = new FleetShape(options.chunks());
         try (RunDirectory directory = new RunDirectory(options.directory());
                 DurableBenchmark benchmark = new DurableBenchmark(options, directory.path(), progress)) {
             final Machine machine = Machine.now();
-            // First, for their build and their start may take longer than our sessions may be silent.
+            // Start the peers first, because building and starting them may exceed Stowage's session timeout.
             benchmark.startPeers(shape, peers);
             return benchmark.compare(shape, machine);
         } catch (final IOException e) {

@@ -7,23 +7,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many extents each system placed and made durable.
+ * The durable placement throughput of each system.
  *
- * @param floorSyncsPerSecond small writes with fdatasync on the same disk, one after the other; median of the rounds.
- * @param notes               on what was left out.
+ * @param floorSyncsPerSecond the disk's median rate of sequential small writes with fdatasync.
+ * @param notes remarks on skipped systems.
  */
 public record DurableReport(
         List<Figures> figures, double floorSyncsPerSecond, List<String> notes, Setup setup, Machine machine)
         implements Report {
 
     /**
-     * One system under one demand.
+     * The results of one system under one workload.
      *
-     * @param durable          whether its log holds each extent before the answer.
-     * @param extentsPerSecond median of the rounds, beside the least and the greatest.
-     * @param oursOverThis     median of the ratios within a round.
-     * @param prefetchingOverThis the same for the keeper with prefetching; null unless a request is for one extent.
-     * @param extents          of all rounds, and the records and syncs of its log meanwhile.
+     * @param durable whether the system logs each extent before it replies.
+     * @param extentsPerSecond the median over the rounds.
+     * @param oursOverThis Stowage's rate divided by this system's, as the median over the rounds.
+     * @param prefetchingOverThis the same ratio for the prefetching keeper; null unless requests are for one extent.
+     * @param extents the total over all rounds, like the log's records and syncs.
      */
     public record Figures(
             String system,
@@ -37,12 +37,12 @@ public record DurableReport(
             long extents,
             long records,
             long syncs) {
-        /** The product that it is part of, as {@code hdfs}. */
+        /** Returns the product name, such as {@code hdfs}. */
         public String family() {
             return system.split("-", 2)[0];
         }
 
-        /** Its name for people. */
+        /** Returns the display name. */
         public String title() {
             return durable ? system : system + " (not durable)";
         }

@@ -21,7 +21,10 @@ import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 
-/** A server that forces its journal, with a half-full fleet. Stowage's entrants in the {@link DurableBenchmark} share it. */
+/**
+ * A server that syncs its journal, with a half-full fleet. Both of Stowage's workloads in the {@link DurableBenchmark}
+ * share it.
+ */
 final class DurableServer implements AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
 

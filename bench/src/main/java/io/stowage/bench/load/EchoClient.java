@@ -11,7 +11,7 @@ import io.stowage.codecs.wire.Protocol;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentInvoker;
 
-/** The client's end of the echo: what {@link io.stowage.client.StowageClient} has, without the session. */
+/** The echo's client, which uses Aeron like {@link io.stowage.client.StowageClient} but has no session protocol. */
 final class EchoClient implements Link {
     private static final int FRAGMENT_LIMIT = 16;
 
@@ -22,7 +22,7 @@ final class EchoClient implements Link {
     private final ControlledFragmentAssembler assembler = new ControlledFragmentAssembler(this::onFragment);
     private FrameHandler handler = (frame, offset, length) -> true;
 
-    /** Takes an Aeron whose conductor is invoked here, and closes it in the end. */
+    /** Takes ownership of an Aeron client in invoker mode. */
     EchoClient(final Aeron aeron) {
         this.aeron = aeron;
         invoker = aeron.conductorAgentInvoker();

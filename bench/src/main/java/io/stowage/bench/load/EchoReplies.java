@@ -8,17 +8,14 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/**
- * The bytes that the echo answers: those of the server's own replies, one to a reservation and one to a free, with the
- * correlation id of the request.
- */
+/** Recorded server replies to a reservation and to a free, which the echo sends with the request's correlation id. */
 public record EchoReplies(DirectBuffer reserved, DirectBuffer freed) {
     private static final int REQUEST_CORRELATION_OFFSET =
             MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.correlationIdEncodingOffset();
     private static final int REPLY_CORRELATION_OFFSET =
             MessageHeaderDecoder.ENCODED_LENGTH + ReplyHeaderEncoder.correlationIdEncodingOffset();
 
-    /** Copies the reply to a request to a buffer: length of the reply, bytes. */
+    /** Writes the reply for a request to {@code target}, and returns its length in bytes. */
     public int copyTo(final MutableDirectBuffer target, final DirectBuffer request, final int offset) {
         final int templateId =
                 request.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN)

@@ -17,17 +17,17 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The floor: answers every request with the bytes that the server would answer, and does nothing else. Media driver and Aeron
- * client are set like the server's, and invoked in the same loop.
+ * The baseline for a server: answers each request with a recorded reply. Its media driver and Aeron client are
+ * configured like the server's, and run in the same loop.
  */
 final class EchoServer implements AutoCloseable {
     static final int REQUEST_STREAM_ID = Protocol.INGRESS_STREAM_ID;
     static final int REPLY_STREAM_ID = Protocol.INGRESS_STREAM_ID + 1;
 
-    /** As the server polls. */
+    /** The same fragment limit as the server's. */
     private static final int FRAGMENT_LIMIT = 256;
 
-    /** As the server looks after driver and client. */
+    /** The interval at which the server also invokes its driver and Aeron client. */
     private static final long CONDUCTOR_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(10);
 
     private static final int BUFFER_LENGTH = 4_096;
@@ -85,7 +85,7 @@ final class EchoServer implements AutoCloseable {
 
     private ControlledFragmentHandler.Action onRequest(
             final DirectBuffer request, final int offset, final int length, final Header header) {
-        // Who gives back what he got reads all of it: each cache line comes from the client's processor.
+        // Read the whole request, as a real echo would, so that each cache line is fetched from the client's core.
         received.putBytes(0, request, offset, length);
         final int replyLength = replies.copyTo(buffer, received, 0);
         return publication.offer(buffer, 0, replyLength) > 0

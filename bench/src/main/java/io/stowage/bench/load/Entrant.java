@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** One system of the {@link DurableBenchmark}: what it showed, round by round. */
+/** One system in the {@link DurableBenchmark}, with its results per round. */
 final class Entrant implements AutoCloseable {
     private final String name;
     private final boolean isDurable;
     private final Allocator allocator;
     private final Map<Demand, List<Turn>> turns = new HashMap<>();
 
-    /** Of one that is said to be durable, each turn is checked for it. */
+    /** If {@code isDurable} is set, every turn is checked for enough log records and syncs. */
     Entrant(final String name, final boolean isDurable, final Allocator allocator) {
         this.name = name;
         this.isDurable = isDurable;
@@ -37,12 +37,12 @@ final class Entrant implements AutoCloseable {
         turns(demand).add(turn);
     }
 
-    /** What was seen so far was warm-up. */
+    /** Discards the warm-up results. */
     void forget() {
         turns.clear();
     }
 
-    /** Ours is set against this one round by round, for each round has its own noise. */
+    /** Summarises the rounds. Ratios to Stowage are computed within each round, because noise varies between rounds. */
     DurableReport.Figures figures(final Demand demand, final Entrant ours, final @Nullable Entrant prefetching) {
         final List<Turn> all = turns(demand);
         final double[] rates = all.stream().mapToDouble(Turn::extentsPerSecond).toArray();

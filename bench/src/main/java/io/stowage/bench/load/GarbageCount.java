@@ -11,14 +11,14 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 
 /**
- * What the thread of the loop leaves on the heap, from Aeron's ring over journal and engine to the reply. The server has its own
- * threads, as it is by default: what the media driver leaves is not its.
+ * Measures the heap allocation of the server's event loop, from Aeron ingress through journal and engine to the reply.
+ * The media driver has its own thread, and is not counted.
  */
 final class GarbageCount {
     private static final String THREAD = "stowage-server";
     private static final long WARM_UP_SHARE = 5;
 
-    /** Three threads may have two processors: none may keep one that has nothing to do. */
+    /** Idle threads yield, because three of them may share two cores. */
     private static final IdleStrategyKind IDLE = IdleStrategyKind.YIELD;
 
     private GarbageCount() {}
@@ -35,7 +35,7 @@ final class GarbageCount {
             server.build(aeron, shape);
             try (StowageClient session = server.connectExtentManager(aeron)) {
                 final Traffic traffic = server.traffic(Link.of(session), server::requireRunning);
-                // Until then the compilers still work, and what they cannot yet leave out is allocated.
+                // Warm up first, because the JIT compiler eliminates some allocations.
                 Loop.send(traffic, commands / WARM_UP_SHARE, options.window());
                 final long answeredBefore = traffic.received();
                 final long before = allocatedBytes();

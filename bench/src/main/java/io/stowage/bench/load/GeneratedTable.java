@@ -32,7 +32,7 @@ final class GeneratedTable implements ExtentTable, Disks {
     private final List<Extent> extents = new ArrayList<>();
     private final Map<Integer, List<StoredSegment>> listings = new HashMap<>();
 
-    /** The chunks are those of a {@link FleetShape}, in its order. */
+    /** Generates {@code count} extents on chunk ids given in {@link FleetShape} order. */
     GeneratedTable(final int[] chunks, final int count) {
         final SplittableRandom random = new SplittableRandom(count);
         final List<Segment> segments = Arrays.stream(chunks)
@@ -57,7 +57,7 @@ final class GeneratedTable implements ExtentTable, Disks {
         listings.replaceAll((_, listing) -> List.copyOf(listing));
     }
 
-    /** Extents that have all their replicas on these chunks. */
+    /** Counts the extents that have all their replicas on these chunks. */
     long countWithin(final IntHashSet chunks) {
         long count = 0;
         for (final Extent extent : extents) {
@@ -70,7 +70,7 @@ final class GeneratedTable implements ExtentTable, Disks {
         return count;
     }
 
-    /** The heap that an index of this table takes, as the keeper has one. */
+    /** Returns the heap size of a keeper's index for this table. */
     long indexBytes() {
         final ExtentIndex index = new ExtentIndex();
         extents.forEach(extent -> index.put(

@@ -5,11 +5,11 @@ import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one thread on which server and echo run, in turns: on a machine with two cores a third busy thread would take its time
- * from the other two. What has no turn stands still.
+ * Runs the server and the echo alternately on one thread. On two cores, a third busy thread would distort the
+ * measurement.
  */
 final class HostThread implements AutoCloseable {
-    /** One step of a duty cycle; returns how much was done. */
+    /** One step of a duty cycle, which returns its work count. */
     @FunctionalInterface
     interface Duty {
         int work();
@@ -26,12 +26,12 @@ final class HostThread implements AutoCloseable {
         thread = Thread.ofPlatform().daemon().name("bench-host").start(this::run);
     }
 
-    /** Gives the thread to these from now on. */
+    /** Replaces the duties that the thread runs. */
     void turn(final Duty... duties) {
         active = duties.clone();
     }
 
-    /** Fails where the thread has. */
+    /** Throws if the thread has failed. */
     void requireRunning() {
         final Throwable failed = failure;
         if (failed != null) {

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 final class KeeperAllocator implements Allocator {
     static final int STOCK = 4_096;
 
-    /** Also the smallest refill: a stock that lacks fewer is full. */
+    /**
+     * The maximum allocations between polls. It is also the smallest refill, so a stock that lacks fewer extents counts
+     * as full.
+     */
     private static final int CALLS_PER_POLL = 64;
 
     private static final ExtentPolicy POLICY =
@@ -49,7 +52,7 @@ final class KeeperAllocator implements Allocator {
                 turn -> isDurable(turn, demand));
     }
 
-    /** A client cannot have requested more than its stock at a time. */
+    /** Checks durability on the basis that one refill requests at most a whole stock. */
     @Override
     public boolean isDurable(final Turn turn, final Demand demand) {
         return turn.isDurable(new Demand(demand.clients(), STOCK));
@@ -73,14 +76,17 @@ final class KeeperAllocator implements Allocator {
         threads.close();
     }
 
-    /** Has at most one allocation outstanding. */
+    /** A keeper with at most one allocation outstanding. */
     private final class Client {
         private final ExtentKeeper keeper = server.connectKeeper(STOCK);
         private final IdleStrategy idle = server.newIdleStrategy();
         private @Nullable CompletableFuture<Extent> last;
         private long nextId;
 
-        /** Allocates at least a whole stock, because a keeper sizes its stock by the demand. Returns how many. */
+        /**
+         * Allocates until the end time, and returns the count. It allocates at least a whole stock, because a keeper
+         * sizes its stock by demand.
+         */
         private long allocateUntil(final long endNs) {
             final long firstId = nextId;
             for (boolean isBusy = true; isBusy; ) {

@@ -16,7 +16,7 @@ final class LatencyFiles {
 
     private LatencyFiles() {}
 
-    /** Writes the files of all contests that timed anything. */
+    /** Writes the histograms of every workload that recorded latencies. */
     static void write(final Path directory, final List<Contest> contests) {
         try {
             Files.createDirectories(directory);

@@ -4,22 +4,18 @@ import io.stowage.client.StowageClient;
 import io.stowage.client.frame.FrameHandler;
 import org.agrona.DirectBuffer;
 
-/** One end of a channel: to the server, or to the echo. Single-threaded. */
+/** A client connection to the server or the echo. Single-threaded. */
 public interface Link extends AutoCloseable {
-    /** Offers a frame: positive if it was taken. */
+    /** Offers a frame, and returns a positive value if it was accepted. */
     long offer(DirectBuffer buffer, int offset, int length);
 
-    /** Hands over what arrived. */
+    /** Passes received frames to the handler, and returns the work count. */
     int poll(FrameHandler frames);
 
     @Override
     void close();
 
-    /**
-     * A session with a server.
-     *
-     * @param session open; closed with the link.
-     */
+    /** Wraps an open session, which is closed with the link. */
     static Link of(final StowageClient session) {
         return new Link() {
             @Override

@@ -19,17 +19,17 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /**
- * A real server with its journal against an echo, turn by turn, under three kinds of load: one command at a time, as many as go
- * through, and a fixed rate. The same generator drives both; it decodes the same replies.
+ * Compares a journaling server with an echo in alternating turns, under three workloads: one command at a time,
+ * pipelined, and fixed-rate. The same generator drives both, and decodes the same replies.
  */
 public final class LoadBenchmark implements AutoCloseable {
     private static final int MAX_WARM_UP_ROUNDS = 20;
-    /** Part of the round trip that the next warm-up round must save for another one to follow. */
+    /** Warm-up continues while each round shortens the round trip by at least this fraction. */
     private static final double WARM_UP_GAIN = 0.02;
 
     private static final int SETTLING_COMMANDS = 1_000;
     private static final int BUSY_THREADS = 2;
-    /** Of a turn, so long the machine is looked at after each round. */
+    /** After each round, stalls are counted for the length of a turn divided by this number. */
     private static final int STALL_SHARE = 4;
 
     private static final double ROUND_TRIP_P50_TARGET = 1.5;
@@ -62,10 +62,9 @@ public final class LoadBenchmark implements AutoCloseable {
     }
 
     /**
-     * Runs it, and leaves nothing behind.
+     * Runs the benchmark, and deletes its temporary files.
      *
-     * @param progress told what goes on, a line a step.
-     * @throws BenchException if a command was refused, not answered, or the server stopped.
+     * @throws BenchException if a command is refused or unanswered, or the server stops.
      */
     public static LoadReport run(final LoadOptions options, final PrintStream progress) {
         try (RunDirectory directory = new RunDirectory(options.directory());
@@ -112,7 +111,7 @@ public final class LoadBenchmark implements AutoCloseable {
         return report(contests, ratios(roundTrips, pipeline, rate), garbage, toServer);
     }
 
-    /** Until the server's round trips get no shorter: the JVM compiles its code meanwhile, which takes its time while both processors spin. */
+    /** Runs rounds until the server's round trip stops improving. JIT compilation is slow while both cores spin. */
     private void warmUp(
             final List<Contest> contests, final Traffic toServer, final EchoServer echo, final Traffic toEcho) {
         double beforeNs = Double.POSITIVE_INFINITY;
@@ -131,7 +130,7 @@ public final class LoadBenchmark implements AutoCloseable {
         }
     }
 
-    /** Of both threads, while neither server nor echo has a turn. */
+    /** Counts the stalls of both threads while neither the server nor the echo runs. */
     private void countStalls() {
         final StallMeter ofHost = new StallMeter();
         final long durationNs = options.sliceNs() / STALL_SHARE;
@@ -142,7 +141,7 @@ public final class LoadBenchmark implements AutoCloseable {
         stallsNs += durationNs;
     }
 
-    /** The first commands of a turn find cold caches, and are not measured. */
+    /** Measures one turn. The first commands are not measured, because the caches are cold. */
     private Sample turn(final HostThread.Duty dutyCycle, final Traffic traffic, final Loop loop) {
         host.turn(dutyCycle);
         for (int i = 0; i < SETTLING_COMMANDS; i++) {
@@ -198,7 +197,7 @@ public final class LoadBenchmark implements AutoCloseable {
         }
     }
 
-    /** The thread first: nobody may be invoked while it is closed. Idempotent. */
+    /** Stops the host thread first, so that nothing is invoked while it is being closed. Idempotent. */
     @Override
     public void close() {
         host.close();

@@ -7,16 +7,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the server is loaded.
+ * Options of the load benchmark.
  *
- * @param seconds   of measurement in all, shared evenly by server and echo and by the kinds of load; warm-up comes on top.
- * @param chunks    of the fleet.
- * @param rate      commands a second of the open loop.
- * @param window    commands in flight of the pipelined load.
- * @param garbageCommands commands over which the garbage of the server's thread is counted; 0: it is not.
- * @param idle      what server, echo and client do when there is nothing to do; while garbage is counted they yield.
- * @param directory that gets the journal; null: a temporary one. Deleted in the end in both cases.
- * @param histograms folder for the latencies as files; null: none.
+ * @param seconds the total measurement time without warm-up, divided evenly among systems and workloads.
+ * @param rate the commands per second of the open-loop workload.
+ * @param window the commands in flight in the pipelined workload.
+ * @param garbageCommands the number of commands over which heap allocation is measured; 0 skips this.
+ * @param idle the idle strategy of server, echo and client, except while allocation is measured.
+ * @param directory the parent of the run's directory, or null for the system's temporary directory.
+ * @param histograms the directory for latency histograms, or null for none.
  */
 public record LoadOptions(
         int seconds,
@@ -41,16 +40,12 @@ public record LoadOptions(
         }
     }
 
-    /**
-     * Rounds: in each, server and echo take turns, once for each kind of load.
-     *
-     * @return at least five.
-     */
+    /** Returns the number of rounds, at least five. In each, the server and the echo run every workload once. */
     public int rounds() {
         return (int) Math.max(MIN_ROUNDS, seconds / SLICES_PER_ROUND);
     }
 
-    /** Time of one turn, nanoseconds. */
+    /** Returns the duration of one turn. */
     public long sliceNs() {
         return TimeUnit.SECONDS.toNanos(seconds) / (rounds() * SLICES_PER_ROUND);
     }

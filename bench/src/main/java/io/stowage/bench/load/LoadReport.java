@@ -7,38 +7,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run showed.
+ * Results of the load benchmark.
  *
- * @param ratios  server over echo: what to look at first, for both had the same machine at nearly the same time.
- * @param garbage of the server's thread.
- * @param setup   under what conditions.
+ * @param ratios the server's figures divided by the echo's. They are the most reliable results, because they compare
+ *     measurements from the same round.
  */
 public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garbage, Setup setup, Machine machine)
         implements Report {
     private static final double NS_PER_MICRO = 1_000.0;
 
     /**
-     * Server over echo.
+     * A server figure divided by the echo's: the median, minimum and maximum of the rounds.
      *
-     * @param name   of the figure.
-     * @param median over the rounds.
-     * @param min    of all rounds.
-     * @param max    of all rounds.
-     * @param target that the median should keep.
-     * @param met    whether it does.
+     * @param met whether the median meets the target.
      */
     public record Ratio(String name, double median, double min, double max, double target, boolean met) {}
 
     /**
-     * Figures of one kind of load, over all rounds.
+     * The results of one system and workload over all rounds.
      *
-     * @param of                server or echo.
-     * @param roundTrips        of reservations that were timed.
-     * @param p90Ns             90th percentile, nanoseconds.
-     * @param p99Ns             99th percentile, nanoseconds.
-     * @param p999Ns            99.9th percentile, nanoseconds.
-     * @param commands          answered, half of them reservations and half of them frees.
-     * @param commandsPerSecond answered a second.
+     * @param of "server" or "echo".
+     * @param roundTrips the number of timed reservations.
+     * @param commands the number of answered commands, half reservations and half frees.
      */
     public record Figures(
             String load,
@@ -58,34 +48,22 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
     }
 
     /**
-     * What the server's thread left on the heap after warm-up, with Aeron, journal and replies.
-     *
-     * @param bytes allocated by the thread.
+     * The heap bytes that the server's thread allocated after the warm-up, including Aeron, the journal and replies.
      */
     public record Garbage(long commands, long bytes) {}
 
     /**
-     * The conditions.
+     * The conditions of the run.
      *
-     * @param idleStrategy         of both threads.
-     * @param threads              what runs where.
-     * @param payload              what a command and its reply carry.
-     * @param reserveBytes         length of a reservation, bytes.
-     * @param reserveReplyBytes    length of its reply, bytes.
-     * @param freeBytes            length of a free, bytes.
-     * @param freeReplyBytes       length of its reply, bytes.
-     * @param chunks               of the fleet.
-     * @param rate                 commands a second of the open loop.
-     * @param window               commands in flight of the pipelined load.
-     * @param rounds               in which server and echo took turns.
-     * @param sliceMillis          time of a turn, milliseconds.
-     * @param journalSync          what the journal survives.
-     * @param journalFileSystem    kind of file system that it lies on.
-     * @param journalBytes         written in the whole run, bytes.
-     * @param cpuShare             share of two processors that the process had; well below 1: others disturbed it, or the idle
-     *                             strategy sleeps.
-     * @param stallsPerSecond      times that one of the two threads stood still for more than a microsecond while both only read the clock.
-     * @param loadAverageAtTheEnd  processes that ran or wanted to; more than the two of this benchmark: others disturbed it.
+     * @param threads a description of the threading.
+     * @param payload a description of the commands; the next four components are their message lengths.
+     * @param rate the commands per second of the open-loop workload.
+     * @param window the commands in flight in the pipelined workload.
+     * @param sliceMillis the duration of one turn.
+     * @param journalBytes the bytes written in the whole run.
+     * @param cpuShare the process's use of two cores. Well below 1 means interference, or an idle strategy that sleeps.
+     * @param stallsPerSecond how often either thread stalled for over a microsecond while only reading the clock.
+     * @param loadAverageAtTheEnd the system load average; above 2 means interference.
      */
     public record Setup(
             String idleStrategy,

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.HdrHistogram.Histogram;
 
-/** The same load in every round, and what loop and client saw of it. */
+/** Collects client latencies and event loop pauses for one phase of the snapshot benchmark, over all rounds. */
 final class LoadedPhase {
     private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final double NS_PER_MILLI = 1e6;
@@ -22,7 +22,7 @@ final class LoadedPhase {
         this.loop = loop;
     }
 
-    /** One round, slice by slice, while there is reason to go on. */
+    /** Runs one round in short slices, until {@code goesOn} returns false. */
     void run(final Traffic traffic, final PauseMeter pauses, final BooleanSupplier goesOn) {
         do {
             final Sample sample = loop.run(traffic, SLICE_NS);

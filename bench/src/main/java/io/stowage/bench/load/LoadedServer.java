@@ -24,14 +24,14 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.AgentInvoker;
 import org.jspecify.annotations.Nullable;
 
-/** A standalone server with its journal, invoked by somebody else's thread, and the sessions of the benchmark with it. */
+/** An in-process standalone server with a journal, and a factory for the benchmark's sessions with it. */
 final class LoadedServer implements AutoCloseable {
-    /** Whoever has no turn is silent for a slice of time; nobody may take that for death. */
+    /** A long timeout, because clients and server are not polled while another system is measured. */
     private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(120);
 
     private static final double FILL_SHARE = 0.5;
 
-    /** A snapshot replays the journal on another thread: the processor that it would take is the client's here. */
+    /** Snapshots are off, because they replay the journal on another thread, which would take the client's core. */
     private static final SnapshotSettings NO_SNAPSHOTS = new SnapshotSettings(0, 1, Long.MAX_VALUE, 0);
 
     private final StandaloneServer server;
@@ -62,17 +62,17 @@ final class LoadedServer implements AutoCloseable {
         invoker = server.invoker();
     }
 
-    /** A server whose loop and media driver run on the thread that invokes it. */
+    /** Starts a server whose event loop and media driver run on the thread that calls {@link #doWork}. */
     static LoadedServer invoked(final Path directory, final Limits limits, final IdleStrategyKind idle) {
         return new LoadedServer(directory, limits, idle, true, context -> {});
     }
 
-    /** A server with threads of its own, as it is by default: one for the loop, one for the media driver. */
+    /** Starts a server with its default threads: one for the event loop and one for the media driver. */
     static LoadedServer threaded(final Path directory, final Limits limits, final IdleStrategyKind idle) {
         return new LoadedServer(directory, limits, idle, false, context -> {});
     }
 
-    /** The same, which also listens on loopback, for Aeron's UDP and for TLS. */
+    /** Starts a threaded server that also listens for Aeron UDP and TLS on loopback. */
     static LoadedServer listening(
             final Path directory, final Limits limits, final IdleStrategyKind idle, final TlsFiles certificate) {
         return new LoadedServer(
@@ -87,7 +87,7 @@ final class LoadedServer implements AutoCloseable {
                         .set(Key.TLS_KEY, String.valueOf(certificate.key())));
     }
 
-    /** A server with threads of its own that forces its journal before it answers. */
+    /** Starts a threaded server that syncs its journal before it replies. */
     static LoadedServer durable(final Path directory, final Limits limits, final IdleStrategyKind idle) {
         return new LoadedServer(
                 directory, limits, idle, false, context -> context.journal().syncLevel(SyncLevel.BATCH));
@@ -105,14 +105,14 @@ final class LoadedServer implements AutoCloseable {
         return server.clusterId();
     }
 
-    /** One step of an invoked server; ends the thread where the server has ended. */
+    /** Runs one duty cycle of a server in invoker mode. Throws if the server has stopped. */
     int doWork() {
         final int work = Objects.requireNonNull(invoker).invoke();
         requireRunning();
         return work;
     }
 
-    /** Fails where the server has. */
+    /** Throws if the server has stopped. */
     void requireRunning() {
         if (!server.isRunning()) {
             throw new BenchException("the server stopped: " + server.failure());
@@ -123,7 +123,7 @@ final class LoadedServer implements AutoCloseable {
         return server.context();
     }
 
-    /** Registers and fills the fleet over a session of an operator, and gives back the chunks' ids. The server must have its turn. */
+    /** Registers and fills the fleet, and returns the chunk ids. Another thread must be running the server. */
     int[] build(final Aeron aeron, final FleetShape shape) {
         try (StowageClient operator = StowageClient.connect(session(aeron, Role.OPERATOR, 0))) {
             return new BenchFleet(new SessionCommander(operator, server.clusterId(), idle.create()))
@@ -131,7 +131,7 @@ final class LoadedServer implements AutoCloseable {
         }
     }
 
-    /** Makes one more extent manager known. The server must have its turn. */
+    /** Registers another extent manager. Another thread must be running the server. */
     void addExtentManager(final Aeron aeron, final int em) {
         try (StowageClient operator = StowageClient.connect(session(aeron, Role.OPERATOR, 0))) {
             final SessionCommander commander = new SessionCommander(operator, server.clusterId(), idle.create());
@@ -139,12 +139,14 @@ final class LoadedServer implements AutoCloseable {
         }
     }
 
-    /** Opens the session of the extent manager that is measured. The server must have its turn. */
+    /** Opens the measured extent manager's session. Another thread must be running the server. */
     StowageClient connectExtentManager(final Aeron aeron) {
         return StowageClient.connect(session(aeron, Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM));
     }
 
-    /** The commands of the extent manager that is measured, over a link; the check fails where the other end has. */
+    /**
+     * Returns the measured extent manager's load generator. The health check must throw if the other end has failed.
+     */
     Traffic traffic(final Link link, final Runnable healthCheck) {
         return new Traffic(
                 link,
@@ -153,12 +155,12 @@ final class LoadedServer implements AutoCloseable {
                 healthCheck);
     }
 
-    /** An Aeron client of this server. */
+    /** Connects an Aeron client to this server's media driver. */
     Aeron connectAeron() {
         return connectAeron(context().media().aeronDirectoryName());
     }
 
-    /** An Aeron client whose conductor is invoked by whoever polls. */
+    /** Connects an Aeron client whose conductor runs on the polling thread. */
     static Aeron connectAeron(final String directory) {
         return Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(directory)
@@ -167,18 +169,18 @@ final class LoadedServer implements AutoCloseable {
                 .errorHandler(thrownByTheCall -> {}));
     }
 
-    /** Bytes of the log, once closed. */
+    /** Returns the length of the log. Valid after {@link #close}. */
     long logBytes() {
         return Objects.requireNonNull(server.summary()).position();
     }
 
-    /** To be called once the thread that invoked the server has ended. */
+    /** Closes the server. In invoker mode, the invoking thread must have stopped. */
     @Override
     public void close() {
         server.close();
     }
 
-    /** For a session with this server. */
+    /** Returns the settings for a session with this server. */
     SessionContext session(final Aeron aeron, final Role role, final int sender) {
         return new SessionContext()
                 .aeron(aeron)

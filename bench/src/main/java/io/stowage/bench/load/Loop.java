@@ -2,13 +2,16 @@ package io.stowage.bench.load;
 
 import org.HdrHistogram.Histogram;
 
-/** A way to load a server. Every loop has a reservation answered, however late its thread is, and leaves nothing in flight. */
+/**
+ * A pattern for sending commands. Every loop waits for all its replies. The closed loops complete at least one
+ * reservation, even if their thread is delayed.
+ */
 @FunctionalInterface
 public interface Loop {
-    /** Loads for a slice of time. */
+    /** Generates load for the given time. */
     Sample run(Traffic traffic, long durationNs);
 
-    /** One command at a time: the next leaves when the reply is there. Round trips of reservations. */
+    /** Sends one command at a time, and records the round-trip times of reservations. */
     static Sample roundTrips(final Traffic traffic, final long durationNs) {
         final Histogram latencies = Sample.histogram();
         final long startNs = System.nanoTime();
@@ -26,7 +29,7 @@ public interface Loop {
         return new Sample(latencies, traffic.received() - answeredBefore, nowNs - startNs);
     }
 
-    /** As many commands a second as go through while up to a window of them is in flight. */
+    /** Returns a loop that sends as fast as possible with up to {@code window} commands in flight. */
     static Loop pipeline(final int window) {
         return (traffic, durationNs) -> {
             final long startNs = System.nanoTime();
@@ -42,9 +45,7 @@ public interface Loop {
         };
     }
 
-    /**
-     * Commands at a fixed rate, whether or not replies come; a latency counts from the moment at which its command was due.
-     */
+    /** Returns an open loop that sends at a fixed rate, and measures latency from when each command was due. */
     static Loop rate(final int commandsPerSecond) {
         return new RateLoop(commandsPerSecond);
     }

@@ -29,8 +29,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.collections.IntHashSet;
 
 /**
- * A server, a keeper and an operator over Aeron IPC. The operator asks in turns whether one zone may stop, which it may, and whether three may. One thread polls
- * the keeper, and repeats the operator's request between polls.
+ * Times stop checks with a server, a keeper and an operator over Aeron IPC. Checks alternate between one zone, which
+ * may stop, and three zones. One thread polls the keeper and repeats the operator's request.
  */
 public final class MayStopBenchmark {
     private static final int KEEPER = 3;
@@ -75,7 +75,7 @@ public final class MayStopBenchmark {
                                     .balance(false));
                     BlockingOperator operator =
                             BlockingOperator.connect(server.session(aeron, Role.OPERATOR, 0), TIMEOUT_NS)) {
-                // It has filled the fleet with reservations, and would answer no check.
+                // Remove the extent manager that filled the fleet, because it would never answer a check.
                 operator.command(() -> operator.client().removeEm(BenchFleet.FILLING_EM))
                         .orThrow();
                 return new MayStopBenchmark(keeper, operator).measure(table, checks);
@@ -131,7 +131,7 @@ public final class MayStopBenchmark {
                 longestStartPollNs / NS_PER_MS);
     }
 
-    /** After its start a keeper reviews every extent, compares every disk, and reports. */
+    /** Waits for the keeper's startup work: reviewing every extent, comparing every disk, and reporting. */
     private void awaitIdle() {
         final long endNs = System.nanoTime() + TIMEOUT_NS;
         for (int idle = 0;

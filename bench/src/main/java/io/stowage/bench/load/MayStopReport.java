@@ -5,21 +5,21 @@ import io.stowage.bench.output.Report;
 import io.stowage.bench.output.ReportText;
 import java.util.List;
 
-/** Stop checks by the size of the keeper's table. */
+/** Stop check times for each size of the keeper's table. */
 public record MayStopReport(List<Row> rows, int chunks, int checks, Machine machine) implements Report {
     private static final double TARGET_MS = 5_000;
     private static final double TARGET_POLL_RATIO = 2;
 
     /**
-     * One table.
+     * The results for one table size.
      *
-     * @param medianMs       from the question to its answer.
-     * @param slowestMs      the same of the slowest check.
-     * @param longestPollMs  processor time of the longest {@code poll()} during any check.
-     * @param walkMs         the floor: processor time of one walk over the table that counts the same, the median.
-     * @param bytesPerExtent heap that the keeper's index takes.
-     * @param wrongAnswers   checks whose answer or count differs from that of the walk.
-     * @param longestStartPollMs processor time of the longest {@code poll()} while the keeper connects, reviews all extents and compares all disks.
+     * @param medianMs the median time from request to answer.
+     * @param slowestMs the longest time from request to answer.
+     * @param longestPollMs the CPU time of the longest {@code poll()} during any check.
+     * @param walkMs the baseline: the median CPU time of a full table scan that computes the same answer.
+     * @param bytesPerExtent the heap use of the keeper's index.
+     * @param wrongAnswers checks whose answer or count differs from the scan's.
+     * @param longestStartPollMs the CPU time of the longest {@code poll()} during the keeper's startup.
      */
     public record Row(
             int extents,

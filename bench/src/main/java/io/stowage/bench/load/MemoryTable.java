@@ -30,10 +30,13 @@ public class MemoryTable implements ExtentTable, Disks {
 
     private final List<ExtentKind> kinds = new ArrayList<>();
 
-    /** A row for each id: the number of its kind from 1, or 0, and its chunks, complemented where the segment is stale. */
+    /**
+     * One row per extent id: the kind's index plus one (0 if absent), then the chunk ids, bitwise complemented for
+     * stale segments.
+     */
     private final List<int[]> pages = new ArrayList<>();
 
-    /** An empty table. */
+    /** Creates an empty table. */
     public MemoryTable() {}
 
     @Override

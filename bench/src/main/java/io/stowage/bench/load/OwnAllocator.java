@@ -18,13 +18,13 @@ final class OwnAllocator implements Allocator {
 
     @Override
     public Turn take(final Demand demand, final long sliceNs) {
-        // Those without a part in this turn keep their sessions alive.
+        // Poll all clients, so that unused ones keep their sessions.
         clients.forEach(WaitingClient::poll);
         return server.measure(
                 () -> ask(demand, System.nanoTime() + sliceNs) * demand.extents(), turn -> isDurable(turn, demand));
     }
 
-    /** Each client asks at least once, and again until the end. Returns the number of requests, once all are answered. */
+    /** Sends requests until the end time, at least one per client. Returns their number once all are answered. */
     private long ask(final Demand demand, final long endNs) {
         clients.subList(0, demand.clients()).forEach(client -> client.ask(demand.extents()));
         long requests = demand.clients();

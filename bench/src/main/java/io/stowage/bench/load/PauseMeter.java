@@ -1,6 +1,6 @@
 package io.stowage.bench.load;
 
-/** Notes how long a loop stood still at most: the longest time from the end of one step to the end of the next. */
+/** Records an event loop's longest pause, measured from the end of one duty cycle to the end of the next. */
 final class PauseMeter implements HostThread.Duty {
     private final HostThread.Duty duty;
     private long lastNs;
@@ -21,7 +21,7 @@ final class PauseMeter implements HostThread.Duty {
         return work;
     }
 
-    /** Readable from any thread, nanoseconds. */
+    /** Returns the longest pause so far. May be called from any thread. */
     long longestNs() {
         return longestNs;
     }

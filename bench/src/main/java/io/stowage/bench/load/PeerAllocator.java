@@ -5,18 +5,18 @@ import io.stowage.bench.placement.peer.Peers;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The service of another system, with its clients, in a process of {@code bench/peers}. */
+/** Runs another system's service and its clients in a {@code bench/peers} child process. */
 final class PeerAllocator implements Allocator {
     private static final long START_SECONDS = 300;
 
-    /** Less than our own sessions may be silent. */
+    /** The timeout of one turn, shorter than that of Stowage's idle sessions. */
     private static final long TURN_SECONDS = 45;
 
     private final Dialogue dialogue;
     private boolean wasAsked;
 
     PeerAllocator(final String classPath, final String peer, final Path cluster, final Path directory) {
-        // It is killed in the end, and so cannot delete what its libraries unpack.
+        // The process is killed at the end, so its temporary files go into the run's directory for cleanup.
         dialogue = Peers.program(classPath, "-Djava.io.tmpdir=" + directory.getParent())
                 .start(
                         List.of(

@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /**
- * Commands at a fixed rate, whether or not replies come: the open loop. A latency counts from the moment at which its command was
- * due, not from that at which it got out, so that a stall is charged to every command that it delayed (no coordinated omission).
+ * An open loop that sends commands at a fixed rate, regardless of replies. Latency counts from when a command was due,
+ * so a stall is charged to every command that it delayed (no coordinated omission).
  */
 final class RateLoop implements Loop {
     private final double intervalNs;

@@ -16,7 +16,10 @@ import io.stowage.codecs.Tier;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
-/** Extent managers that connect, report a thick and a thin row on every chunk, and leave: their rows stay. */
+/**
+ * Fills a server's space table through extent managers that connect, report a thick and a thin row on every chunk, and
+ * disconnect.
+ */
 public final class ReportingManagers {
     private static final int[] CLASSES = {
         SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL),
@@ -27,7 +30,7 @@ public final class ReportingManagers {
 
     private ReportingManagers() {}
 
-    /** One of them, from its first message to its last. */
+    /** Connects one extent manager, sends its report, and returns the number of accepted rows. */
     public static long report(final SessionContext session, final int[] chunks, final IdleStrategy idle) {
         final ExtentLedger ledger = new ExtentLedger(CLASSES.length * chunks.length);
         for (final int chunk : chunks) {

@@ -4,10 +4,9 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
 /**
- * What one slice of time showed.
+ * The results of one measurement interval.
  *
- * @param latenciesNs round trips of reservations, nanoseconds; empty where they were not measured.
- * @param elapsedNs   time that they took, nanoseconds.
+ * @param latenciesNs the round-trip times of reservations; empty if they were not measured.
  */
 public record Sample(Histogram latenciesNs, long commands, long elapsedNs) {
     private static final long MAX_NS = TimeUnit.MINUTES.toNanos(2);
@@ -22,16 +21,15 @@ public record Sample(Histogram latenciesNs, long commands, long elapsedNs) {
     }
 
     /**
-     * A round trip that so many of a hundred did not exceed.
+     * Returns a round-trip time percentile.
      *
      * @param percentile 0 to 100.
-     * @return nanoseconds.
      */
     public double percentileNs(final double percentile) {
         return latenciesNs.getValueAtPercentile(percentile);
     }
 
-    /** How fast they were answered. */
+    /** Returns the rate of answered commands. */
     public double commandsPerSecond() {
         return commands * (double) TimeUnit.SECONDS.toNanos(1) / elapsedNs;
     }

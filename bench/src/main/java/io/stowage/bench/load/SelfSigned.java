@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** A certificate for localhost that is its own authority, made by the JDK's keytool so that nothing has to be installed. */
+/** Creates a self-signed certificate for localhost with the JDK's keytool, so that nothing else has to be installed. */
 final class SelfSigned {
     private static final String ALIAS = "bench";
 
-    /** Protects nothing: keytool takes no store without one. */
+    /** Not a secret; keytool requires a password. */
     private static final String PASSWORD = "throw-away";
 
     private static final String OPTIONS = "-J-XX:TieredStopAtLevel=1 -genkeypair -keyalg EC -groupname secp256r1"
@@ -25,7 +25,7 @@ final class SelfSigned {
 
     private SelfSigned() {}
 
-    /** Writes it and its key as PEM files into a folder. */
+    /** Writes the certificate and its key as PEM files to a directory. */
     static TlsFiles make(final Path directory) {
         final Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
         final Path store = directory.resolve("tls.p12");

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 
-/** Sends one command at a time over a session, and waits for its reply. Not measured. */
+/** Sends one command at a time over a session, and waits for its reply. Used only for setup. */
 public final class SessionCommander extends Commander {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
 
@@ -19,7 +19,7 @@ public final class SessionCommander extends Commander {
     private final FrameReader reader = new FrameReader();
     private boolean isAnswered;
 
-    /** Over an open session. */
+    /** Wraps an open session. */
     public SessionCommander(final StowageClient session, final UUID clusterId, final IdleStrategy idle) {
         cluster(clusterId.getMostSignificantBits(), clusterId.getLeastSignificantBits());
         this.session = session;

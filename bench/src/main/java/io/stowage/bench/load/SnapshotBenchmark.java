@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a server's loop stands still while a snapshot of its state is made beside it, and how long it does without one, under
- * the same load. The snapshot is made by the code that a server's own thread and {@code stowage snapshot} run.
+ * Measures a server's event loop pauses with and without a background snapshot, under the same load. It uses the same
+ * snapshot code as the server and {@code stowage snapshot}.
  */
 public final class SnapshotBenchmark {
     private static final long ALONE_NS = TimeUnit.SECONDS.toNanos(2);
@@ -47,10 +47,9 @@ public final class SnapshotBenchmark {
     }
 
     /**
-     * Runs it, and leaves nothing behind.
+     * Runs the benchmark, and deletes its files.
      *
-     * @param progress told what goes on, a line a step.
-     * @throws BenchException if a command was refused, not answered, or the server stopped.
+     * @throws BenchException if a command is refused or unanswered, or the server stops.
      */
     public static SnapshotReport run(final SnapshotOptions options, final PrintStream progress) {
         final Limits limits = new FleetShape(options.chunks()).limits(options.extentManagers());
@@ -110,7 +109,7 @@ public final class SnapshotBenchmark {
                 machine);
     }
 
-    /** Loads for as long as it takes to make a snapshot on a thread of its own. */
+    /** Generates load while another thread takes a snapshot. */
     private SnapshotMaker.Made besideSnapshot(final Traffic traffic, final LoadedPhase phase) {
         final PauseMeter pauses = meter();
         final SnapshotThread<SnapshotMaker.Made> snapshot = new SnapshotThread<>(() -> maker.make(ReplayProgress.NONE));
@@ -118,7 +117,7 @@ public final class SnapshotBenchmark {
         return snapshot.result();
     }
 
-    /** Looks at the loop from now on. */
+    /** Starts a new measurement of the event loop's pauses. */
     private PauseMeter meter() {
         final PauseMeter meter = new PauseMeter(server::doWork);
         host.turn(meter);

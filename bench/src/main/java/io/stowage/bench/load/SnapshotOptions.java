@@ -4,13 +4,12 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Of what a snapshot is made, and what goes on meanwhile.
+ * Options of the snapshot benchmark.
  *
- * @param chunks         of the fleet.
- * @param extentManagers with a thick and a thin row on every chunk.
- * @param rounds         snapshots that are measured.
- * @param rate           commands a second.
- * @param directory      that gets journal and snapshots; null: a temporary one. Deleted in the end in both cases.
+ * @param extentManagers the number of extent managers, each with a thick and a thin row on every chunk.
+ * @param rounds the number of measured snapshots.
+ * @param rate the load in commands per second.
+ * @param directory the parent of the run's directory, or null for the system's temporary directory.
  */
 public record SnapshotOptions(
         int chunks,
@@ -18,7 +17,7 @@ public record SnapshotOptions(
         int rounds,
         int rate,
         @Nullable Path directory) {
-    /** Extent managers of the cluster that the targets speak of. */
+    /** The number of extent managers that the targets assume. */
     public static final int EXTENT_MANAGERS = 64;
 
     /** Checks the options. */

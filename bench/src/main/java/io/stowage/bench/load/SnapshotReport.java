@@ -6,13 +6,11 @@ import io.stowage.bench.output.ReportText;
 import java.util.List;
 
 /**
- * What a server under load notices of its snapshots.
+ * The effect of background snapshots on a server under load.
  *
- * @param options       of the run.
- * @param spaceRows     rows that were reported.
- * @param snapshotBytes of the newest snapshot.
- * @param snapshotMs    that it took to make one, median, milliseconds.
- * @param phases        without a snapshot, and while one is made.
+ * @param snapshotBytes the size of the last snapshot.
+ * @param snapshotMs the median time to take a snapshot.
+ * @param phases the results without a snapshot, then during one.
  */
 public record SnapshotReport(
         SnapshotOptions options,
@@ -26,14 +24,11 @@ public record SnapshotReport(
     private static final double NS_PER_MICRO = 1_000.0;
 
     /**
-     * The same load, with or without a snapshot beside it.
+     * The results with or without a concurrent snapshot. Percentiles are reservation latencies, measured from when each
+     * was due.
      *
-     * @param name           of the phase.
-     * @param pauseMs        longest time between two steps of the server's loop, the median of all rounds, milliseconds.
-     * @param longestPauseMs the longest of all rounds, milliseconds.
-     * @param p50Ns          of reservations, from the moment at which they were due, nanoseconds.
-     * @param p99Ns          99th percentile, nanoseconds.
-     * @param p999Ns         99.9th percentile, nanoseconds.
+     * @param pauseMs the median, over the rounds, of the event loop's longest pause.
+     * @param longestPauseMs the longest pause in any round.
      */
     public record Phase(
             String name,

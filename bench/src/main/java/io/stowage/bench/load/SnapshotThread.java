@@ -5,22 +5,22 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** Makes a snapshot on a thread of its own, while the caller goes on with the load. */
+/** Takes a snapshot on a separate thread, so that the caller can keep generating load. */
 public final class SnapshotThread<T> {
     private final FutureTask<T> task;
 
-    /** Starts it. */
+    /** Starts the thread. */
     public SnapshotThread(final Callable<T> snapshot) {
         task = new FutureTask<>(snapshot);
         Thread.ofPlatform().daemon().name("bench-snapshot").start(task);
     }
 
-    /** Whether it is still being made. */
+    /** Returns whether the snapshot is still in progress. */
     public boolean isRunning() {
         return !task.isDone();
     }
 
-    /** Waits for it, and fails if it did. */
+    /** Waits for the snapshot and returns its result, or throws if it failed. */
     public T result() {
         try {
             return task.get();

@@ -1,18 +1,18 @@
 package io.stowage.bench.load;
 
 /**
- * Counts how often a thread that only reads the clock finds that it stood still, for the machine or for the JVM: server and echo both suffer that. Where it
- * meets one round trip in a hundred, a 99th percentile tells of it and not of them.
+ * Counts stalls caused by the machine or the JVM, on a thread that only reads the clock. If they hit one round trip in
+ * a hundred, the 99th percentile reflects them instead of the server or the echo.
  */
 final class StallMeter implements HostThread.Duty {
-    /** Longer than whatever a look at the clock costs, and a part of a round trip. */
+    /** Longer than a clock read, and shorter than a round trip. */
     private static final long THRESHOLD_NS = 1_000;
 
     private long lastNs;
     private long found;
     private volatile long count;
 
-    /** A look; never idle. */
+    /** Reads the clock once. Always reports work, so that the thread never idles. */
     @Override
     public int work() {
         final long nowNs = System.nanoTime();
@@ -23,7 +23,7 @@ final class StallMeter implements HostThread.Duty {
         return 1;
     }
 
-    /** Looks for a while by itself, and returns how often the thread stood still. */
+    /** Spins on the calling thread for the given time, and returns the number of stalls. */
     static long countFor(final long durationNs) {
         final long startNs = System.nanoTime();
         long beforeNs = startNs;
@@ -36,7 +36,7 @@ final class StallMeter implements HostThread.Duty {
         return stalls;
     }
 
-    /** Readable from any thread. */
+    /** Returns the stalls so far. May be called from any thread. */
     long count() {
         return count;
     }

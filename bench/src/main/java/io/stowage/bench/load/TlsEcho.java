@@ -18,8 +18,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What TLS and TCP alone cost: the JDK's blocking sockets on loopback, and a thread that answers each frame with the bytes of a real reply. One
- * command at a time: with more, both ends could block in a write.
+ * The baseline for TLS: an echo over the JDK's blocking sockets on loopback, which answers with recorded replies. Only
+ * one command may be in flight, because both ends could otherwise block in a write.
  */
 final class TlsEcho implements Link {
     private static final int BUFFER_LENGTH = 4_096;
@@ -47,7 +47,7 @@ final class TlsEcho implements Link {
             socket.getOutputStream().write(bytes, 0, prefix + length);
         }
 
-        /** Returns the length of the frame, which lies behind its header. */
+        /** Reads one message, and returns the length of the frame that follows its header. */
         int read() throws IOException {
             readFully(0, Framing.HEADER_LENGTH);
             final int length = message.getInt(0, ByteOrder.BIG_ENDIAN) - Framing.HEADER_LENGTH;
@@ -83,7 +83,7 @@ final class TlsEcho implements Link {
                 server.write(reply, 0, replies.copyTo(reply, server.message, Framing.HEADER_LENGTH));
             }
         } catch (final IOException ended) {
-            // The client has closed, or fails at its next read.
+            // Either the client has closed the connection, or its next read reports the failure.
         }
     }
 
@@ -101,7 +101,7 @@ final class TlsEcho implements Link {
         return 1;
     }
 
-    /** Waits for the reply, if one is due. */
+    /** Blocks until the reply arrives, if a command is in flight. */
     @Override
     public int poll(final FrameHandler frames) {
         if (!isAwaiting) {

@@ -16,19 +16,19 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One extent manager's commands, one a message: a reservation of extents with three thick replicas, then the return of the
- * oldest grant, in turns, so that space never runs out. Decodes each reply down to the chunk ids; anything but OK ends the run.
- * Commands are numbered without gaps and answered in order. Allocates nothing after its start.
+ * Generates one extent manager's load. It alternates between reserving extents with three thick replicas and freeing
+ * the oldest grant, so space never runs out. Replies are fully decoded, and any refusal ends the run. Correlation ids
+ * are consecutive, and replies arrive in order. It does not allocate once warm.
  */
 public final class Traffic {
-    /** Told of each reply. */
+    /** A listener for replies. */
     @FunctionalInterface
     interface Observer {
-        /** The reply to the command of this number. */
+        /** Called for each successful reply. */
         void onReply(long correlationId, boolean isReservation);
     }
 
-    /** Open grants beyond which only frees are sent: a stall leaves reservations without their frees. */
+    /** Above this many open grants, only frees are sent. Grants accumulate during a stall. */
     private static final int MANY_GRANTS = 1 << 10;
 
     private static final int MAX_GRANTS = 1 << 13;
@@ -62,15 +62,15 @@ public final class Traffic {
     private long grantedExtents;
     private @Nullable UnsafeBuffer reservedFrame;
     private @Nullable UnsafeBuffer freedFrame;
-    /** Kept for who polls: what a handler throws, Aeron tells its error handler alone. */
+    /** Saved for the polling thread to throw, because Aeron passes a handler's exceptions only to its error handler. */
     private @Nullable String refusal;
 
-    /** Traffic of a fleet's measured extent manager, one extent a command. */
+    /** Creates traffic for the fleet's measured extent manager, with one extent per command. */
     public Traffic(final Link link, final Frames frames, final IdleStrategy idle, final Runnable healthCheck) {
         this(link, frames, BenchFleet.MEASURED_EM, 1, idle, healthCheck);
     }
 
-    /** Traffic of any extent manager, so many extents a command. */
+    /** Creates traffic for any extent manager, with {@code extents} per command. */
     Traffic(
             final Link link,
             final Frames frames,
@@ -87,12 +87,12 @@ public final class Traffic {
         this.healthCheck = healthCheck;
     }
 
-    /** Tells of replies from now on. */
+    /** Sets the listener for replies. */
     void observe(final Observer told) {
         observer = told;
     }
 
-    /** Offers the next command, or again the one that was not taken. */
+    /** Offers the next command, or retries a back-pressured one. Returns whether it was sent. */
     boolean trySend() {
         if (waitingLength == 0) {
             encodeNext();
@@ -105,7 +105,7 @@ public final class Traffic {
         return true;
     }
 
-    /** Takes the replies that have arrived; returns how much was done. */
+    /** Processes received replies, and returns the work count. */
     int poll() {
         final int work = link.poll(handler);
         if (refusal != null) {
@@ -114,14 +114,14 @@ public final class Traffic {
         return work;
     }
 
-    /** Sends the next command, and takes replies while it is not taken. */
+    /** Sends the next command, polling for replies while back-pressured. */
     public void send() {
         while (!trySend()) {
             idle(poll());
         }
     }
 
-    /** Gets out what waits, and waits for all replies. */
+    /** Sends any pending command, and waits for all replies. */
     public void drain() {
         if (waitingLength != 0) {
             send();
@@ -131,7 +131,7 @@ public final class Traffic {
         }
     }
 
-    /** What to do when that much was done; ends the run where replies are missing for too long. */
+    /** Idles according to the work count. Throws if replies are long overdue. */
     void idle(final int work) {
         idle.idle(work);
         if (work > 0 || (sent == received && waitingLength == 0)) {
@@ -143,7 +143,7 @@ public final class Traffic {
         }
     }
 
-    /** Number that the next new command gets, once nothing waits. */
+    /** Returns the next command's correlation id. No command may be waiting to be sent. */
     long nextCorrelationId() {
         if (waitingLength != 0) {
             throw new IllegalStateException("a command is still waiting to be sent");
@@ -151,17 +151,17 @@ public final class Traffic {
         return frames.correlationId() + 1;
     }
 
-    /** Whether the command that was encoded last reserves. */
+    /** Returns whether the last encoded command was a reservation. */
     boolean lastWasReservation() {
         return isReservation;
     }
 
-    /** {@return length of a reservation, bytes; 0 before the first} */
+    /** Returns the length of a reservation request in bytes, or 0 before the first. */
     public int reserveLength() {
         return reserveLength;
     }
 
-    /** {@return length of a free, bytes; 0 before the first} */
+    /** Returns the length of a free request in bytes, or 0 before the first. */
     public int freeLength() {
         return freeLength;
     }
@@ -178,7 +178,7 @@ public final class Traffic {
         return grantedExtents;
     }
 
-    /** Copies of the first reply of each kind, for the echo. */
+    /** Returns copies of the first reply of each kind, for the echo. */
     public EchoReplies replies() {
         final UnsafeBuffer reservedReply = reservedFrame;
         final UnsafeBuffer freedReply = freedFrame;

@@ -15,11 +15,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An extent manager with at most one request under way, which looks at every location that it gets. It never blocks, so one thread drives many. Unlike
- * {@link Traffic} it gives nothing back: that would take every other sync.
+ * A non-blocking extent manager with at most one request in flight, which validates every placement. One thread can
+ * drive many. Unlike {@link Traffic}, it frees nothing, because that would use half of the syncs.
  */
 final class WaitingClient {
-    /** So small that the cluster does not fill up. The peers' blocks have this size too. */
+    /** Small, so that the cluster does not fill up. The peers' blocks have the same size. */
     static final long EXTENT_BYTES = 1 << 20;
 
     private static final int MAX_EXTENTS = 1 << 10;
@@ -36,7 +36,7 @@ final class WaitingClient {
     private int unsentLength;
     private int awaitedExtents;
 
-    /** Kept for after the poll: Aeron swallows what a handler throws. */
+    /** An error to throw after the poll, because Aeron swallows a handler's exceptions. */
     private @Nullable String fault;
 
     WaitingClient(final StowageClient session, final Frames frames, final int em) {
@@ -55,7 +55,7 @@ final class WaitingClient {
         offer();
     }
 
-    /** Returns how much was done. */
+    /** Sends any pending request, processes replies, and returns the work count. */
     int poll() {
         offer();
         if (session.state() != StowageClient.State.OPEN) {
@@ -86,7 +86,7 @@ final class WaitingClient {
         return true;
     }
 
-    /** Returns what is wrong with a reply, if anything. */
+    /** Validates a reply, and returns an error message or null. */
     private @Nullable String take(final ReserveForAllocationReplyDecoder reserved) {
         if (reserved.header().result() != ResultCode.OK
                 || !grants.add(reserved)

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** One way to the server, or the echo, with requests of one size: what it showed, round by round. */
+/** Measures one transport, or the echo, with one request size, and keeps the results of each round. */
 final class Way {
     private static final int SETTLING_COMMANDS = 20;
 
@@ -19,7 +19,7 @@ final class Way {
     private final List<Sample> roundTrips = new ArrayList<>();
     private final List<Double> extentsPerSecond = new ArrayList<>();
 
-    /** Without a pipeline only round trips are measured. */
+    /** If {@code pipeline} is null, only round trips are measured. */
     Way(final String name, final int extents, final Traffic traffic, final @Nullable Loop pipeline) {
         this.name = name;
         this.extents = extents;
@@ -27,7 +27,7 @@ final class Way {
         this.pipeline = pipeline;
     }
 
-    /** The first commands of a turn wake the server's threads, and are not measured. */
+    /** Sends a few unmeasured commands to wake the server's threads. */
     void settle() {
         for (int i = 0; i < SETTLING_COMMANDS; i++) {
             traffic.send();
@@ -46,7 +46,7 @@ final class Way {
         }
     }
 
-    /** What was seen so far was warm-up. */
+    /** Discards the warm-up results. */
     void forget() {
         roundTrips.clear();
         extentsPerSecond.clear();
@@ -69,7 +69,7 @@ final class Way {
                 pipeline == null ? null : Numbers.median(extentsPerSecond, each -> each));
     }
 
-    /** This way over another, round by round, for each round has its own noise. */
+    /** Divides this transport's figures by another's within each round, because noise varies between rounds. */
     List<DoorReport.Ratio> ratiosTo(final Way other) {
         final List<DoorReport.Ratio> ratios = new ArrayList<>();
         ratios.add(ratio("round trip p50", other, medians(), other.medians()));

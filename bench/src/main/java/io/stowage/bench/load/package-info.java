@@ -1,14 +1,14 @@
 /**
- * The server as a whole: a client that reserves and gives back over Aeron IPC, with the journal on, and in the same run an echo
- * of the same bytes over the same kind of channel.
+ * Benchmarks of a whole standalone server. The basic one reserves and frees over Aeron IPC with the journal on, and
+ * compares that with an echo of the same bytes.
  *
  * <pre>
- *  client thread: RttLoop / PipelineLoop / RateLoop -&gt; Traffic -&gt; Link: StowageClient | EchoClient
- *  host thread:   HostThread -&gt; StandaloneServer | EchoServer, whichever has its turn
+ *  client thread: Loop -&gt; Traffic -&gt; Link: StowageClient | EchoClient
+ *  host thread:   HostThread -&gt; StandaloneServer | EchoServer, alternately
  * </pre>
  *
- * <p>{@link io.stowage.bench.load.DoorBenchmark} sends the same traffic by Aeron's IPC, its UDP and TLS to a server with its own threads.
- * {@link io.stowage.bench.load.DurableBenchmark} sets a server that forces its journal beside the services of other systems.
+ * <p>{@link io.stowage.bench.load.DoorBenchmark} compares Aeron IPC, Aeron UDP and TLS.
+ * {@link io.stowage.bench.load.DurableBenchmark} compares durable throughput with other systems.
  */
 @NullMarked
 package io.stowage.bench.load;

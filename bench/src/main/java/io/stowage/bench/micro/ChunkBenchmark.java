@@ -28,7 +28,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** What chunks ask of the engine, one after the other in random order: keepalives with fences, and views of their space. */
+/** Times keepalives and space queries, visiting the chunks in random order. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @State(Scope.Thread)
@@ -36,7 +36,7 @@ public class ChunkBenchmark implements ReplySink {
     private static final double FILL_SHARE = 0.5;
     private static final long SEED = 5707;
 
-    /** Chunks of the fleet. */
+    /** The fleet size. */
     @Param({"100", "1000", "10000"})
     public int chunks;
 
@@ -52,7 +52,7 @@ public class ChunkBenchmark implements ReplySink {
     private int turn;
     private long answer;
 
-    /** Makes the benchmark; called by JMH. */
+    /** Called by JMH. */
     public ChunkBenchmark() {}
 
     /** Builds the fleet and shuffles the chunks. */
@@ -74,13 +74,13 @@ public class ChunkBenchmark implements ReplySink {
         }
     }
 
-    /** Gives the memory back. */
+    /** Frees the engine's memory. */
     @TearDown(Level.Trial)
     public void close() {
         local().close();
     }
 
-    /** The next chunk keeps alive and takes its new fence. */
+    /** Sends the next chunk's keepalive, and stores its new fence. */
     @Benchmark
     public long keepAlive() {
         final LocalEngine engine = local();
@@ -92,7 +92,7 @@ public class ChunkBenchmark implements ReplySink {
         return answer;
     }
 
-    /** Somebody looks at the space of the next chunk: its free bytes. */
+    /** Queries the next chunk's space, and returns its free bytes. */
     @Benchmark
     public long spaceView() {
         final LocalEngine engine = local();

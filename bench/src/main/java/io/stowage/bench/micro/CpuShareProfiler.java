@@ -13,18 +13,18 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
 /**
- * How much of an iteration the measuring JVM was on a processor: 1 where it had one for itself, 0.5 where it had to share it with
- * another process, so that half of the time per operation is not the benchmark's own. Above 1 where the compiler was still busy.
+ * A JMH profiler for the JVM's CPU time divided by elapsed time. A value of 0.5 means that other processes took half of
+ * the measured time. A value above 1 means that the JIT compiler was still busy.
  */
 public final class CpuShareProfiler implements InternalProfiler {
-    /** Name of the figure in JMH's results. */
+    /** The metric's name in JMH's results. */
     public static final String SHARE = "cpu.share";
 
     private final OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     private long cpuNs;
     private long wallNs;
 
-    /** Makes the profiler; called by JMH. */
+    /** Called by JMH. */
     public CpuShareProfiler() {}
 
     @Override

@@ -20,10 +20,7 @@ import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
-/**
- * What the frames of a reservation cost by themselves: the floor is a copy of the same bytes, request and reply; beside it, the
- * encoding of the request with the decoding of a reply.
- */
+/** Times encoding a reservation request and decoding its reply. The baseline is a copy of the same bytes. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @State(Scope.Thread)
@@ -45,7 +42,7 @@ public class FrameCopyBenchmark {
     /** Encodes the frames; called by JMH. */
     public FrameCopyBenchmark() {}
 
-    /** The floor: copies request and reply. */
+    /** Copies the request and the reply, as the baseline. */
     @Benchmark
     public long copy() {
         target.putBytes(0, request, 0, requestLength);

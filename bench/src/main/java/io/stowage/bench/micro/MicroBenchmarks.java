@@ -29,7 +29,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 public final class MicroBenchmarks {
     private static final String CHUNKS = "chunks";
     private static final String SIZES = "sizes";
-    /** Name of the garbage of an operation in JMH's results, bytes. */
+    /** JMH's name for the bytes allocated per operation. */
     public static final String GARBAGE = "gc.alloc.rate.norm";
 
     private static final String FLOOR = FrameCopyBenchmark.class.getSimpleName() + ".copy";
@@ -38,9 +38,9 @@ public final class MicroBenchmarks {
     private MicroBenchmarks() {}
 
     /**
-     * Runs them, one after the other.
+     * Runs the selected benchmarks in sequence.
      *
-     * @throws BenchException if there is nothing to run or a benchmark failed.
+     * @throws BenchException if none matches or one fails.
      */
     public static MicroReport run(final MicroOptions options, final PrintStream progress) {
         final Machine machine = Machine.now();
@@ -50,10 +50,9 @@ public final class MicroBenchmarks {
     }
 
     /**
-     * Has JMH run benchmarks with the profilers of garbage and of the share of the processor.
+     * Runs JMH with the allocation and CPU share profilers, and returns its raw results.
      *
-     * @param options how; {@code include} says which.
-     * @throws BenchException if there is nothing to run or a benchmark failed.
+     * @throws BenchException if no benchmark matches or one fails.
      */
     public static Collection<RunResult> measure(final MicroOptions options, final PrintStream progress) {
         if (options.sharesMachine()) {
@@ -101,9 +100,9 @@ public final class MicroBenchmarks {
     }
 
     /**
-     * The row of one benchmark.
+     * Converts a JMH result to a report row.
      *
-     * @param floorNs processor's time of the copy of a reservation's bytes, nanoseconds; 0: not measured.
+     * @param floorNs the CPU time of the copy baseline, or 0 if it was not measured.
      */
     public static MicroResult result(final RunResult run, final double floorNs) {
         final Result<?> time = run.getPrimaryResult();
@@ -126,7 +125,7 @@ public final class MicroBenchmarks {
                 movesTheseBytes && floorNs > 0 ? cpuNs / floorNs : null);
     }
 
-    /** A figure of a profiler, out of the secondary results of a run or an iteration. */
+    /** Returns a profiler's metric from the secondary results of a run or iteration. */
     public static Result<?> secondary(final Map<String, ?> results, final String figure) {
         if (results.get(figure) instanceof Result<?> result) {
             return result;
@@ -135,7 +134,7 @@ public final class MicroBenchmarks {
                 "JMH reports no " + figure + "; use a JVM that counts what a thread allocates, such as HotSpot");
     }
 
-    /** The compiler's time, which raises the share above 1, is not the benchmark's. */
+    /** Returns the CPU time per operation. The share is capped at 1 to exclude JIT compiler threads. */
     private static double cpuNs(final RunResult run) {
         final double share =
                 secondary(run.getSecondaryResults(), CpuShareProfiler.SHARE).getScore();

@@ -7,12 +7,11 @@ import io.stowage.bench.output.ReportText;
 import java.util.List;
 
 /**
- * All rows of a run.
+ * Results of the JMH benchmarks.
  *
- * @param results      in the order of the names and sizes.
- * @param garbageFree  whether every benchmark stayed below a byte an operation.
- * @param jvmArguments of the JVMs that measured.
- * @param options      how it was measured.
+ * @param results the rows, sorted by name and fleet size.
+ * @param garbageFree whether no benchmark exceeded the garbage limit.
+ * @param jvmArguments the options of the forked JVMs.
  */
 public record MicroReport(
         List<MicroResult> results,

@@ -3,18 +3,18 @@ package io.stowage.bench.micro;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One row: a benchmark at one size.
+ * The result of one benchmark at one fleet size.
  *
- * @param benchmark     class and method.
- * @param chunks        size of the fleet; null where it has none.
- * @param nsPerOp       mean time of an operation, nanoseconds.
- * @param errorNs       half of its 99.9 % confidence interval, nanoseconds; 0 where there are too few iterations for one.
- * @param bestNs        that of the fastest iteration, nanoseconds: the least disturbed one.
- * @param cpuShare      share of the time that the JVM was on a processor; well below 1: other processes disturbed it.
- * @param cpuNsPerOp    mean time of an operation on a processor, nanoseconds: nsPerOp without the waiting for other processes.
- * @param bytesPerOp    garbage of an operation in the median iteration, bytes.
- * @param operations    in the shortest iteration, that is over how many the garbage was spread at least.
- * @param timesTheFloor cpuNsPerOp over that of the copy of the same bytes; null for what moves other bytes.
+ * @param benchmark the class and method name.
+ * @param chunks the fleet size, or null if the benchmark has none.
+ * @param nsPerOp the mean elapsed time.
+ * @param errorNs half of the 99.9 % confidence interval, or 0 with too few iterations.
+ * @param bestNs the time per operation in the fastest iteration.
+ * @param cpuShare CPU time divided by elapsed time; well below 1 means interference.
+ * @param cpuNsPerOp the mean time excluding waits for a CPU.
+ * @param bytesPerOp the median heap allocation.
+ * @param operations the smallest number of operations in any iteration.
+ * @param timesTheFloor the CPU time divided by that of the copy baseline; null if that does not apply.
  */
 public record MicroResult(
         String benchmark,
@@ -27,21 +27,24 @@ public record MicroResult(
         double bytesPerOp,
         long operations,
         @Nullable Double timesTheFloor) {
-    /** Garbage of an operation from which on a hot path is not free of it, bytes. */
+    /** The bytes per operation at which a benchmark counts as allocating. */
     public static final double GARBAGE_LIMIT_BYTES = 1;
 
     /**
-     * What JMH itself leaves in an iteration at most, bytes. Where a busy machine lets few operations through, its share of each
-     * of them would look like garbage of the hot path.
+     * The allocation allowed for JMH itself per iteration. On a busy machine with few operations, it would otherwise
+     * look like garbage from the hot path.
      */
     public static final double HARNESS_BYTES = 64 << 10;
 
-    /** Whether this benchmark makes garbage. */
+    /** Returns whether this benchmark exceeded the garbage limit. */
     public boolean makesGarbage() {
         return isGarbage(bytesPerOp, operations);
     }
 
-    /** True from a byte an operation on, if the operations of an iteration make more than JMH itself may. */
+    /**
+     * Returns whether allocation reaches both one byte per operation and JMH's own allowance per iteration. NaN counts
+     * as garbage.
+     */
     public static boolean isGarbage(final double bytesPerOp, final long operations) {
         return !(bytesPerOp < GARBAGE_LIMIT_BYTES) && !(bytesPerOp * operations < HARNESS_BYTES);
     }

@@ -16,8 +16,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * One decision for an extent of three thick replicas with its accounting: encode, apply, decode. The engine is half full; 1,024
- * extents are granted and open at a time, so that giving back does not find what reserving has just brought into the cache.
+ * Times the reservation of an extent with three thick replicas, including encoding, accounting and decoding. The
+ * cluster is half full. About 1,024 grants stay open, so that a free does not hit the cache lines of the latest
+ * reservation.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -26,19 +27,19 @@ public class ReserveBenchmark {
     private static final int WINDOW = 1_024;
     private static final int BATCH = 100;
 
-    /** Makes the benchmark; called by JMH. */
+    /** Called by JMH. */
     public ReserveBenchmark() {}
 
-    /** The engine, one a thread. */
+    /** One engine per thread. */
     @State(Scope.Thread)
     public static class EngineState {
-        /** Chunks of the fleet. */
+        /** The fleet size. */
         @Param({"100", "1000", "10000"})
         public int chunks;
 
         private @Nullable ReserveRig rig;
 
-        /** Makes the state; called by JMH. */
+        /** Called by JMH. */
         public EngineState() {}
 
         /** Builds the fleet. */
@@ -47,7 +48,7 @@ public class ReserveBenchmark {
             rig = new ReserveRig(chunks, WINDOW + BURST);
         }
 
-        /** Gives the memory back. JMH counts what this allocates as garbage of the last iteration: so nothing. */
+        /** Frees the engine's memory. Must not allocate, because JMH would count that in the last iteration. */
         @TearDown(Level.Trial)
         public void close() {
             rig().close();
@@ -58,13 +59,13 @@ public class ReserveBenchmark {
         }
     }
 
-    /** Bursts: what was granted is given back between two of them, off the clock. */
+    /** State for bursts of reservations, which are freed between invocations without being timed. */
     @State(Scope.Thread)
     public static class Burst extends EngineState {
-        /** Makes the state; called by JMH. */
+        /** Called by JMH. */
         public Burst() {}
 
-        /** Gives all but one extent back: one stays, so that the space version stays open, as it does in real life. */
+        /** Frees all extents but one, which keeps the space version open, as in production. */
         @TearDown(Level.Invocation)
         public void giveBack() {
             final ReserveRig rig = rig();
@@ -74,10 +75,10 @@ public class ReserveBenchmark {
         }
     }
 
-    /** A window of open grants that moves on. */
+    /** State with a sliding window of open grants. */
     @State(Scope.Thread)
     public static class Window extends EngineState {
-        /** Makes the state; called by JMH. */
+        /** Called by JMH. */
         public Window() {}
 
         @Override
@@ -90,7 +91,7 @@ public class ReserveBenchmark {
         }
     }
 
-    /** Reserves one extent a request. */
+    /** Reserves one extent per request. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void reserve(final Burst burst) {
@@ -100,7 +101,7 @@ public class ReserveBenchmark {
         }
     }
 
-    /** Reserves one extent, and gives the oldest of the window back. */
+    /** Reserves one extent, and frees the oldest in the window. */
     @Benchmark
     public void reserveAndFree(final Window window) {
         final ReserveRig rig = window.rig();
@@ -108,7 +109,7 @@ public class ReserveBenchmark {
         rig.free(1);
     }
 
-    /** Reserves 100 extents in one request, and gives 100 back in another; per extent. */
+    /** Reserves 100 extents in one request, and frees 100 in another. The time is per extent. */
     @Benchmark
     @OperationsPerInvocation(BATCH)
     public void reserveAndFreeBatch(final Window window) {

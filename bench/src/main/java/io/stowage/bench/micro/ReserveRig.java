@@ -14,8 +14,8 @@ import io.stowage.engine.local.Sender;
 import org.agrona.DirectBuffer;
 
 /**
- * The reserve path of an engine, half full: encodes a request, has it applied, and decodes the reply down to the chunk ids.
- * Anything but OK fails the benchmark. Allocates nothing after its start.
+ * Drives reservations through an in-process engine with a half-full cluster, from encoding the request to decoding the
+ * chunk ids. Any refusal throws. It does not allocate after construction.
  */
 final class ReserveRig implements ReplySink, AutoCloseable {
     private static final double FILL_SHARE = 0.5;
@@ -28,7 +28,7 @@ final class ReserveRig implements ReplySink, AutoCloseable {
     private final ReserveForAllocationReplyDecoder reserved = new ReserveForAllocationReplyDecoder();
     private final CommandReplyDecoder freed = new CommandReplyDecoder();
 
-    /** Room for {@code maxExtents} that were granted and not yet given back. */
+    /** Builds the fleet. At most {@code maxExtents} may be reserved at a time. */
     ReserveRig(final int chunks, final int maxExtents) {
         final FleetShape shape = new FleetShape(chunks);
         local = BenchFleet.start(shape.limits());
@@ -38,17 +38,17 @@ final class ReserveRig implements ReplySink, AutoCloseable {
         grants = new Grants(maxExtents);
     }
 
-    /** Reserves in one request; the locations are in the grants afterwards. */
+    /** Reserves extents in one request, and records the grants. */
     void reserve(final int extents) {
         local.submit(Grants.ask(local.allocation(em, 1), extents, EXTENT_BYTES), this);
     }
 
-    /** Gives the oldest extents back in one request. */
+    /** Frees the oldest extents in one request. */
     void free(final int extents) {
         local.submit(grants.giveBack(local.free(em, false, 1, BenchFleet.THICK, EXTENT_BYTES), extents), this);
     }
 
-    /** Recomputes every sum of the engine. */
+    /** Checks the engine's totals by recomputing them. */
     void verify() {
         local.engine().verify();
     }

@@ -1,8 +1,7 @@
 /**
- * The inner parts under JMH: what one thread pays in the engine and in the codecs, without wire and journal.
+ * Single-threaded JMH benchmarks of the engine and the codecs, without network or journal.
  *
- * <p>Each {@code *Benchmark} class is run in JVMs of its own by {@link io.stowage.bench.micro.MicroBenchmarks}, always with the
- * allocation profiler.
+ * <p>{@link io.stowage.bench.micro.MicroBenchmarks} runs them in forked JVMs, always with the allocation profiler.
  */
 @NullMarked
 package io.stowage.bench.micro;

@@ -24,7 +24,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 
-/** Nodes that probe each other while something goes wrong that is known: the engine hears what they complain of, and judges. */
+/** Simulates nodes that probe each other under known network faults, and checks which nodes the engine isolates. */
 public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseable {
     private static final int CHUNKS_PER_NODE = 4;
     private static final long CAPACITY = 1L << 46;
@@ -79,7 +79,8 @@ public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseab
                 fleet.keepAlive(fleet.registerChunk(address, i, 0), CAPACITY);
             }
         }
-        // Only who has asked is named to others: it answers them.
+        // Two rounds are needed, because the engine offers a node as a probe target only after that node has requested
+        // peers.
         for (int round = 0; round < 2; round++) {
             peers.clear();
             for (int node = 0; node < nodes; node++) {
@@ -93,7 +94,7 @@ public final class NetworkBenchmark implements LocalEngine.Observer, AutoCloseab
         }
     }
 
-    /** The first of a node, which speaks for it. */
+    /** Returns the id of a node's first chunk, which sends the node's probe results. */
     private static int chunk(final int node) {
         return node * CHUNKS_PER_NODE + 1;
     }

@@ -2,7 +2,7 @@ package io.stowage.bench.network;
 
 import java.util.SplittableRandom;
 
-/** What goes wrong in a network; nodes are numbered from 0, and every tenth of them in a row is a rack. */
+/** The simulated network faults. Nodes are numbered from 0, and each ten consecutive nodes form a rack. */
 enum NetworkCase {
     QUIET("one probe in 200 fails") {
         @Override
@@ -43,7 +43,7 @@ enum NetworkCase {
         this.description = description;
     }
 
-    /** What is known of a simulated network. */
+    /** The state of the simulated network in one period. */
     record World(int nodes, SplittableRandom random, long starvedNow) {
         static final int RACK = 10;
         private static final double STARVED = 0.25;
@@ -53,7 +53,7 @@ enum NetworkCase {
             return random.nextDouble() < share;
         }
 
-        /** Others from time to time. */
+        /** Returns whether a node is starved of CPU. The set of starved nodes changes every few periods. */
         private boolean isStarved(final int node) {
             return new SplittableRandom(starvedNow * 1_000_003 + node).nextDouble() < STARVED;
         }
@@ -61,7 +61,7 @@ enum NetworkCase {
 
     abstract boolean isPoor(int from, int to, World world);
 
-    /** Whether a probe fails in a period. */
+    /** Returns whether a probe between two nodes fails in this period. */
     final boolean fails(final int from, final int to, final World world) {
         return world.chance(World.NOISE) || isPoor(from, to, world);
     }

@@ -6,26 +6,24 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a run of the benchmark showed.
+ * Results of the network benchmark.
  *
- * @param nodes    of the cluster.
- * @param chunks   of the cluster.
- * @param results  a row for each case.
- * @param judgeMs  median time that the engine took to judge all nodes, milliseconds.
- * @param tickMs  the same for a tick that judges nobody.
+ * @param results one row per fault.
+ * @param judgeMs the median time of a tick that evaluates all nodes, for the slowest fault.
+ * @param tickMs the same for the other ticks.
  */
 public record NetworkReport(int nodes, int chunks, List<Result> results, double judgeMs, double tickMs)
         implements Report {
     /**
-     * A case.
+     * The result for one fault.
      *
-     * @param wronglyIsolated healthy nodes that were isolated at any time.
-     * @param sick            nodes that were to be found.
-     * @param periods         until the last of them was isolated.
+     * @param wronglyIsolated the number of healthy nodes that were ever isolated.
+     * @param sick the number of degraded nodes that should be isolated.
+     * @param periods the periods until the last node was isolated.
      */
     public record Result(String name, String description, int wronglyIsolated, int sick, int found, int periods) {}
 
-    /** Whether a healthy node was isolated, or a poor one not: true: the run has failed. */
+    /** Returns whether a healthy node was isolated or a degraded one was missed, which fails the run. */
     public boolean isBroken() {
         return results.stream().anyMatch(each -> each.wronglyIsolated > 0 || each.found < each.sick);
     }

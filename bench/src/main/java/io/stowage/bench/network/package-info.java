@@ -1,4 +1,4 @@
-/** Which nodes Stowage takes for poorly connected, where it is known which ones are, and what it costs to judge them. */
+/** Measures the accuracy and cost of detecting nodes with a degraded network. */
 @NullMarked
 package io.stowage.bench.network;
 

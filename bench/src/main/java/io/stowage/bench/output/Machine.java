@@ -6,19 +6,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * On what the figures were seen.
+ * Describes the machine that ran a benchmark.
  *
- * @param processors  that the JVM may use.
- * @param processor   model, as the kernel names it; empty where it does not.
- * @param system      operating system and its release.
- * @param java        name and version of the JVM.
- * @param loadAverage processes that ran or wanted to, averaged over the last minute; negative where the system does not tell.
+ * @param processors the number of CPUs available to the JVM.
+ * @param processor the CPU model, or empty if unknown.
+ * @param system the operating system and its version.
+ * @param java the JVM's name and version.
+ * @param loadAverage the one-minute load average, or negative if unavailable.
  */
 public record Machine(int processors, String processor, String system, String java, double loadAverage) {
     private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
     private static final String MODEL = "model name";
 
-    /** This machine, now. */
+    /** Returns this machine's description with its current load average. */
     public static Machine now() {
         return new Machine(
                 Runtime.getRuntime().availableProcessors(),

@@ -5,28 +5,28 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** How figures are summed up and written, the same in every locale. */
+/** Computes medians, and formats numbers independently of the locale. */
 public final class Numbers {
     private Numbers() {}
 
-    /** One figure, in a format of {@link String#format}. */
+    /** Formats one value with a {@link String#format} pattern. */
     public static String format(final String format, final Object value) {
         return String.format(Locale.ROOT, format, value);
     }
 
-    /** The word for a target. */
+    /** Returns "met" or "missed". */
     public static String verdict(final boolean isMet) {
         return isMet ? "met" : "missed";
     }
 
-    /** The median of at least one figure; of an even number, the upper one of the two. */
+    /** Returns the median of one or more values. For an even count, it is the upper of the middle two. */
     public static double median(final double... figures) {
         final double[] sorted = figures.clone();
         Arrays.sort(sorted);
         return sorted[sorted.length / 2];
     }
 
-    /** The median of one figure of each. */
+    /** Returns the median of a value extracted from each element. */
     public static <T> double median(final List<T> all, final ToDoubleFunction<T> figure) {
         return median(all.stream().mapToDouble(figure).toArray());
     }

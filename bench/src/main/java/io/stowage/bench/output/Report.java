@@ -1,6 +1,6 @@
 package io.stowage.bench.output;
 
-/** What a benchmark showed. It is a record, whose components are the fields of its JSON. */
+/** The results of a benchmark. Implementations are records whose components are the JSON fields. */
 public interface Report {
     /** Adds the results to the common text layout. */
     void describe(ReportText out);
@@ -12,7 +12,7 @@ public interface Report {
         return out.finish();
     }
 
-    /** Whether an error of the program showed; a target of speed that is missed is none. */
+    /** Returns whether the run revealed a defect. A missed performance target does not count. */
     default boolean hasFailed() {
         return false;
     }

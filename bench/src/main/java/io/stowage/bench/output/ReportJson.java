@@ -10,7 +10,7 @@ public final class ReportJson {
 
     private ReportJson() {}
 
-    /** The text of a value. */
+    /** Returns a value as indented JSON. */
     public static String text(final Object value) {
         return MAPPER.writeValueAsString(value);
     }

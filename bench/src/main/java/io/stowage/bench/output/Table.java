@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A table for people, with a row for each of some records: the first column to the left, the others to the right. */
+/** A text table with one row per element. The first column is left-aligned, and the others right-aligned. */
 public final class Table<T> {
     private final List<T> rows;
     private final List<ColumnData<T>> columns = new ArrayList<>();
 
-    /** What a column shows of a row; null leaves the cell empty. */
+    /** Extracts a column's value from a row. */
     @FunctionalInterface
     public interface Cell<T> {
-        /** The value. */
+        /** Returns the cell's value, or null for an empty cell. */
         @Nullable
         Object of(T row);
     }
@@ -31,7 +31,7 @@ public final class Table<T> {
         return column(title, "%s", cell);
     }
 
-    /** Adds a column of figures in a format of {@link String#format}. */
+    /** Adds a column formatted with a {@link String#format} pattern. */
     public Table<T> column(final String title, final String format, final Cell<T> cell) {
         columns.add(new Column()
                 .header(title)
@@ -43,12 +43,12 @@ public final class Table<T> {
         return this;
     }
 
-    /** Adds a column that says whether a row keeps its target. */
+    /** Adds a column that shows whether each row meets its target. */
     public Table<T> verdict(final String title, final Predicate<T> isMet) {
         return column(title, row -> Numbers.verdict(isMet.test(row)));
     }
 
-    /** The table as text. */
+    /** Renders the table, or returns an empty string if it has no rows. */
     String text() {
         return rows.isEmpty() ? "" : AsciiTable.getTable(AsciiTable.NO_BORDERS, rows, columns);
     }

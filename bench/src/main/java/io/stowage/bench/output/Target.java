@@ -3,14 +3,12 @@ package io.stowage.bench.output;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A target and what was measured.
+ * A target and its measured value.
  *
- * @param figure   what it is about.
- * @param relation at most or at least.
- * @param limit    that is to be kept.
- * @param measured null: not in this run.
- * @param unit     of both; empty for ratios and counts.
- * @param isLaw    whether a miss is an error of the program and not of its speed.
+ * @param figure the name of the measured quantity.
+ * @param measured the value, or null if this run did not measure it.
+ * @param unit the unit of limit and value; empty for ratios and counts.
+ * @param isLaw whether the target is an invariant, so that missing it is a defect.
  */
 public record Target(
         String figure,
@@ -19,7 +17,7 @@ public record Target(
         @Nullable Double measured,
         String unit,
         boolean isLaw) {
-    /** How a figure has to stand to its limit. */
+    /** The required relation of the measured value to the limit. */
     public enum Relation {
         /** At most the limit. */
         AT_MOST("<="),
@@ -34,13 +32,13 @@ public record Target(
             this.sign = sign;
         }
 
-        /** For people. */
+        /** Returns the comparison operator for display. */
         public String sign() {
             return sign;
         }
     }
 
-    /** Whether it was reached. */
+    /** Returns "met", "missed" or "not measured". */
     public String outcome() {
         if (measured == null || Double.isNaN(limit)) {
             return "not measured";
@@ -53,7 +51,7 @@ public record Target(
         return isMet ? "met" : "missed";
     }
 
-    /** Whether an error shows here: true: the run has failed. */
+    /** Returns whether this is a violated invariant, which fails the run. */
     public boolean isBroken() {
         return isLaw && outcome().equals("missed");
     }

@@ -1,4 +1,4 @@
-/** What benchmarks print: tables for people, JSON for programs, and on which machine the figures were seen. */
+/** The text and JSON output shared by all benchmarks. */
 @NullMarked
 package io.stowage.bench.output;
 

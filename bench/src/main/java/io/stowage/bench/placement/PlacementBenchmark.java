@@ -33,13 +33,14 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run: on each cluster ours and the peers take turns. What does not work is noted and left out, and its targets are not met.
+ * Measures Stowage's placement and the peers' in turns on the same clusters. A measurement that fails is skipped with a
+ * note, and its targets are shown as not measured.
  */
 public final class PlacementBenchmark {
     private static final String OWN_HEADROOM = "a tenth at most";
     private static final int[] EQUAL_NODES = {3, 4, 8, 20};
 
-    /** Decisions after which a policy that looks at capacity sees it again: at once, and as late as reports come in reality. */
+    /** The decisions between usage reports to capacity-aware policies: immediate, and with a realistic delay. */
     private static final List<Integer> REFRESH_EVERY = List.of(1, 10_000);
 
     private final PlacementOptions options;
@@ -58,7 +59,7 @@ public final class PlacementBenchmark {
         }
     }
 
-    /** Measures. */
+    /** Runs the benchmark. */
     public static PlacementReport run(final PlacementOptions options, final PrintStream progress) {
         return new PlacementBenchmark(options, progress).run();
     }

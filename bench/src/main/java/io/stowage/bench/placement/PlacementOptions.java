@@ -4,20 +4,19 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * How to compare.
+ * Options of the placement benchmark.
  *
- * @param chunks              of the clusters on which decisions are timed.
- * @param fullPercents        shares of the chunks that are full, each timed apart.
- * @param decisions           of a batch.
- * @param batches             of a turn.
- * @param rounds              turns of each policy on each cluster.
- * @param fillChunks          of the clusters that are filled.
- * @param segmentsPerUnit     segments that the smallest chunk of these holds.
- * @param feasibilityClusters clusters that are asked for what is and is not feasible; and as many unequal sites are filled.
- * @param withPeers           whether the peers' policies are measured too.
- * @param withCrush           whether CRUSH is measured too.
- * @param seed                of the clusters.
- * @param directory           for the cluster files.
+ * @param chunks the cluster sizes for timing.
+ * @param fullPercents the percentages of full chunks, each timed separately.
+ * @param decisions the decisions per batch.
+ * @param batches the batches per round.
+ * @param rounds the rounds per policy and cluster.
+ * @param fillChunks the cluster sizes for measuring evenness.
+ * @param segmentsPerUnit the segments that fit on the smallest chunk during a fill.
+ * @param feasibilityClusters the number of random clusters for the feasibility check, and of unequal sites.
+ * @param withPeers whether to measure HDFS and Ozone.
+ * @param withCrush whether to measure CRUSH.
+ * @param directory the directory for the cluster files.
  */
 public record PlacementOptions(
         List<Integer> chunks,
@@ -32,13 +31,13 @@ public record PlacementOptions(
         boolean withCrush,
         long seed,
         Path directory) {
-    /** Share of the capacity up to which clusters are filled. */
+    /** The fraction of the capacity to which clusters are filled. */
     public static final double FILL_SHARE = 0.8;
 
-    /** Chunks of each cluster that is asked for what is feasible. */
+    /** The size of each cluster in the feasibility check. */
     public static final int FEASIBILITY_CHUNKS = 100;
 
-    /** Checks what is given. */
+    /** Checks the options. */
     public PlacementOptions {
         chunks = List.copyOf(chunks);
         fullPercents = List.copyOf(fullPercents);

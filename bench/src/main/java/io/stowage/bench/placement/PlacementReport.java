@@ -14,14 +14,9 @@ import io.stowage.bench.placement.own.Ask;
 import java.util.List;
 
 /**
- * What a run showed.
+ * Results of the placement benchmark, for Stowage and the peers.
  *
- * @param timings      of all policies, cluster by cluster.
- * @param fillings     of all policies.
- * @param unequalSites what these hold, by ours and by the rules of others.
- * @param targets      row by row.
- * @param notes        on what was left out.
- * @param options      how it was measured.
+ * @param notes remarks on skipped measurements.
  */
 public record PlacementReport(
         List<Timing> timings,
@@ -35,11 +30,7 @@ public record PlacementReport(
         implements Report {
     private static final double PERCENT = 100;
 
-    /**
-     * Whether an error of the program showed; a target of speed that is missed is none.
-     *
-     * @return true: the run has failed.
-     */
+    /** Returns whether an invariant was violated, which fails the run. A missed performance target does not count. */
     public boolean isBroken() {
         return targets.stream().anyMatch(Target::isBroken);
     }

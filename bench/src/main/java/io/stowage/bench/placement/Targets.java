@@ -14,7 +14,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The targets of the placement, row by row, and what a run showed of them. */
+/** Evaluates the placement targets against a run's results. */
 final class Targets {
     private static final int SMALL = 100;
     private static final int LARGE = 10_000;
@@ -56,7 +56,10 @@ final class Targets {
         add("EC 8+3 at 10,000 chunks", Relation.AT_MOST, 2_000, ns(Ask.CODED, LARGE, 0), "ns");
     }
 
-    /** Ours reserves, accounts and answers, whatever a peer does; our choice alone would be an easier thing. */
+    /**
+     * Adds the speed targets relative to the peers. Stowage's time includes reservation, accounting and reply, while
+     * the peers only choose.
+     */
     private void addPeers() {
         add("fastest peer at 10,000 chunks / ours", Relation.AT_LEAST, 20, timesFaster(_ -> true), "");
         add(
@@ -96,7 +99,7 @@ final class Targets {
                 "share of fitting extents refused, unequal sites",
                 max(ownSites().mapToDouble(each -> 1 - each.worstPlaced())),
                 "");
-        // A tenth, and what whole segments leave of it.
+        // The limit is 10 %, plus rounding to whole segments.
         targets.add(new Target(
                 "share of the room that new data leaves for a rebuild",
                 Relation.AT_MOST,

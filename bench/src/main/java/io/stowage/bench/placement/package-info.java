@@ -1,7 +1,7 @@
 /**
- * The placement beside that of other systems, on the same generated clusters in one run: time, garbage, evenness, whether
- * anything feasible is refused, and what unequal sites hold. {@link io.stowage.bench.placement.PlacementBenchmark} runs it,
- * {@link io.stowage.bench.placement.PlacementReport} tells it.
+ * Compares Stowage's placement with other systems' on the same generated clusters: time, garbage, evenness, wrong
+ * refusals, and usable capacity with unequal nodes. The entry point is
+ * {@link io.stowage.bench.placement.PlacementBenchmark}.
  */
 @NullMarked
 package io.stowage.bench.placement;

@@ -3,14 +3,15 @@ package io.stowage.bench.rebalance;
 import java.util.DoubleSummaryStatistics;
 
 /**
- * How a run of balance ended.
+ * The results of one balance run.
  *
- * @param moved           bytes moved, over the lower bound.
- * @param fullest         what the fullest chunk stores, over its target: the mean, unless its rack cannot reach that.
- * @param emptiest        the same of the emptiest.
- * @param periods         up to the last one in which anything moved.
- * @param undrainedBytes  left on the chunks that were to be drained.
- * @param lessSpread      extents of which more segments share a rack or node than before.
+ * @param moved the bytes moved, divided by the lower bound.
+ * @param fullest the highest ratio of a chunk's data to its target. The target is the mean fill, unless the chunk's
+ *     rack cannot reach that.
+ * @param emptiest the lowest such ratio.
+ * @param periods the number of periods until the last move.
+ * @param undrainedBytes the bytes left on chunks that should have been drained.
+ * @param lessSpread the number of extents with more segments sharing a rack or node than before.
  */
 public record BalanceOutcome(
         double moved,
@@ -20,7 +21,7 @@ public record BalanceOutcome(
         long movedTwiceBytes,
         long undrainedBytes,
         long lessSpread) {
-    /** A run is given up after so many. */
+    /** A run stops after this many periods. */
     static final int MOST_PERIODS = 60;
 
     static BalanceOutcome of(final Truth truth, final double lowerBoundBytes, final long periods) {

@@ -10,14 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Has the engine and the simpler rules balance the same clusters. */
+/** Runs the balance scenarios with the engine, and the basic ones also with a threshold rule for comparison. */
 final class BalanceRuns {
     private static final int UNIT_EXTENTS = 500;
 
     private final boolean isQuick;
     private final long seed;
 
-    /** The quick clusters have about twenty chunks and 16 extent managers; the simpler rules run on the first only. */
+    /**
+     * A quick run uses about twenty chunks and 16 extent managers, and applies the threshold rule only to the first
+     * scenario.
+     */
     BalanceRuns(final boolean isQuick, final long seed) {
         this.isQuick = isQuick;
         this.seed = seed;

@@ -2,13 +2,13 @@ package io.stowage.bench.rebalance;
 
 import java.util.Set;
 
-/** What a run is about. */
+/** Defines a simulated balance or drain: the cluster, the copy speed and any complications. */
 record BalanceScenario(String name, Shape shape, int extentManagers, Pace pace, Set<Trait> traits) {
-    /** What makes a run harder or other than the plain one. */
+    /** Variations on the basic scenario. */
     enum Trait {
         /** Reports and deltas arrive one period late. */
         LATE,
-        /** One chunk in fifty is silent for 20 to 40 s, again and again. */
+        /** One chunk in fifty is repeatedly unresponsive for 20 to 40 s. */
         FLAPPING,
         /** Extents are thin, and store anything from nothing to their size. */
         THIN,
@@ -16,23 +16,23 @@ record BalanceScenario(String name, Shape shape, int extentManagers, Pace pace, 
         DEAD_MANAGERS,
         /** New extents are written: a thousandth of the data in each period. */
         WRITES,
-        /** Extent managers tell of moves only by their full reports. */
+        /** Extent managers report moves only in their full reports. */
         NO_DELTAS,
         /** Balance does not start. */
         NO_BALANCE
     }
 
     /**
-     * How fast segments are copied.
+     * The speed of simulated copies.
      *
-     * @param extentMs   that a whole extent takes, as a rule.
-     * @param copySpread each copy takes up to so many times more or less.
-     * @param slowest    the slowest chunk takes so many times as long as the fastest.
-     * @param copies     that an extent manager runs at once, at most.
-     * @param change     from some point of the run on, copies take so many times as long.
+     * @param extentMs the typical time to copy a whole extent.
+     * @param copySpread the maximum factor by which one copy is randomly faster or slower.
+     * @param slowest the slowest chunk's copy time relative to the fastest's.
+     * @param copies the maximum concurrent copies per extent manager.
+     * @param change a factor applied to copy times from a random point in the run.
      */
     record Pace(long extentMs, double copySpread, double slowest, int copies, double change) {
-        /** So quick that periods count planning, not copying. */
+        /** Copies so fast that the number of periods depends only on planning. */
         static final Pace QUICK = new Pace(100, 1.2, 1, Integer.MAX_VALUE, 1);
     }
 

@@ -1,6 +1,6 @@
 package io.stowage.bench.rebalance;
 
-/** A chunk as it truly is. Its id in the engine is its index plus one. */
+/** The actual state of a simulated chunk. Its id in the engine is its index plus one. */
 final class BalancedChunk {
     final int index;
     final int node;

@@ -4,7 +4,10 @@ import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.engine.local.LocalEngine;
 import java.util.PriorityQueue;
 
-/** Simulated time in milliseconds from 0, and what happens when; of several things at once, which was named first. */
+/**
+ * A discrete-event scheduler, in simulated milliseconds from 0. Simultaneous events run in the order in which they were
+ * scheduled.
+ */
 final class Clock {
     private record Event(long atMs, long number, Runnable action) implements Comparable<Event> {
         @Override
@@ -17,7 +20,7 @@ final class Clock {
     private final LocalEngine local;
     private long count;
 
-    /** Takes over the clock of an engine. */
+    /** Creates a scheduler that advances this engine's clock. */
     Clock(final LocalEngine local) {
         this.local = local;
     }

@@ -3,11 +3,11 @@ package io.stowage.bench.rebalance;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An extent as its extent manager knows it. */
+/** A simulated extent with its owner and segments. */
 final class Extent {
     final int owner;
 
-    /** What each of its segments stores. */
+    /** The bytes stored in each segment. */
     final long storedBytes;
 
     final List<Segment> segments = new ArrayList<>();
@@ -26,10 +26,10 @@ final class Extent {
         BalancedChunk chunk;
         boolean hasMoved;
 
-        /** The newest plan in which it was picked: none is tried twice in one. */
+        /** The latest plan in which the segment was picked, so that it is tried only once per plan. */
         long pickedInPlan = -1;
 
-        /** The space version under which it came to its chunk: only a later report tells of it. */
+        /** The space version under which the segment arrived on its chunk. Only later reports include it. */
         long version;
 
         Segment(final Extent extent, final BalancedChunk chunk) {

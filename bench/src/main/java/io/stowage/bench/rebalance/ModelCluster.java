@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.agrona.DirectBuffer;
 
-/** The real engine with its default settings, among model chunks and extent managers. A message takes no time. */
+/** Runs the real engine with simulated chunks and extent managers. Messages take no time. */
 final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
     static final long PERIOD_MS = 60_000;
     static final long HEARTBEAT_MS = 5_000;
@@ -127,7 +127,7 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
         return truth.chunks.get((int) id - 1);
     }
 
-    /** Runs a copy. One that meets a silent chunk waits for it. */
+    /** Simulates a copy, which is delayed while its source or destination is unresponsive. */
     void copy(
             final Extent.Segment segment,
             final BalancedChunk source,
@@ -158,19 +158,19 @@ final class ModelCluster implements LocalEngine.Observer, AutoCloseable {
         return lastDrainedAtMs;
     }
 
-    /** Whether nothing is left to drain or being copied, and the engine calls the cluster even. */
+    /** Returns whether all drains and copies have finished, and the engine reports the cluster as even. */
     boolean isAtRest() {
         return copying == 0 && truth.undrainedBytes() == 0 && balance().state() == BalanceState.EVEN;
     }
 
-    /** What an operator is told about balance; valid until the next command. */
+    /** Queries the balance status. The result is valid until the next command. */
     RebalanceReplyDecoder.RowsDecoder balance() {
         local.require(local.submit(
                 local.begin(new RebalanceQueryEncoder(), fleet.as(0)).encodedLength()));
         return local.reply(new RebalanceReplyDecoder()).rows().next();
     }
 
-    /** The same about the drain. */
+    /** Queries the drain status. The result is valid until the next command. */
     DrainReplyDecoder.RowsDecoder drain() {
         final DrainQueryEncoder query = local.begin(new DrainQueryEncoder(), fleet.as(0));
         query.chunksCount(0);

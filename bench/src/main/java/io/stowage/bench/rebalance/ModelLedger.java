@@ -8,8 +8,8 @@ import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 
 /**
- * What a model extent manager tells of its space: a report each minute, and a delta at the end of each copy. As with the SDK, the source shrinks at once, and the
- * destination stays reserved until a report has told of it.
+ * Sends a simulated extent manager's space report every minute, and a delta after each copy. As in the SDK, the
+ * source's usage drops at once, and the destination stays reserved until a report includes it.
  */
 final class ModelLedger {
     private static final long REPORT_MS = 60_000;
@@ -53,7 +53,7 @@ final class ModelLedger {
         hasNews = true;
     }
 
-    /** A copy has ended that was granted under a space version. */
+    /** Records a finished copy that was granted under the space version {@code grantedUnder}. */
     void ended(final Segment segment, final BalancedChunk destination, final long grantedUnder) {
         final BalancedChunk source = segment.chunk;
         final long current = version;
@@ -77,7 +77,9 @@ final class ModelLedger {
         }
     }
 
-    /** One that would repeat the last is left out: a thousand of them a period would take most of the run. */
+    /**
+     * Sends a full report if anything has changed. A thousand unchanged reports per period would dominate the run time.
+     */
     private void report() {
         if (!hasNews) {
             return;

@@ -19,11 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An extent manager that moves what it is told to. It picks segments at random, and remembers only within a plan which it has tried: that none moves twice is left to the
- * engine.
+ * A simulated extent manager that performs the moves that the engine requests. It picks segments at random and
+ * remembers them only within one plan, so the engine must prevent repeated moves.
  */
 final class ModelManager {
-    /** After so many segments that find no slot it waits, as the SDK does. */
+    /** The number of segments without a slot after which the manager waits, as the SDK does. */
     private static final int LOOK_AHEAD = 5;
 
     private final ModelCluster cluster;
@@ -68,7 +68,7 @@ final class ModelManager {
             plan = heartbeatReply.plan();
             balancing.clear();
         }
-        // It has asked for no quotas.
+        // Skip the quota group, which is empty because none was requested.
         heartbeatReply.quotas();
         for (final EmHeartbeatReplyDecoder.MovesDecoder moves = heartbeatReply.moves(); moves.hasNext(); ) {
             for (long left = moves.next().bytes(); left > 0; left -= shape.segmentBytes()) {
@@ -108,7 +108,7 @@ final class ModelManager {
         }
     }
 
-    /** Asks for a destination; false: the segment has to wait. */
+    /** Requests a destination, and starts or drops the move. Returns false if the segment must wait. */
     private boolean isSettled(final Segment segment) {
         final BalancedChunk from = segment.chunk;
         final ReserveForRepositionWriter request = local.reposition(sender, ledger.version(), RepositionKind.MIGRATE);
@@ -152,7 +152,7 @@ final class ModelManager {
             final EndRepositionsEncoder end = local.begin(new EndRepositionsEncoder(), sender);
             end.endedCount(1).next().first(number).last(number);
             local.require(local.submit(end.encodedLength()));
-            // After those who were told of the free slots.
+            // Schedule this after the managers that were notified of the freed slots.
             cluster.clock.after(0, this::work);
         });
     }

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Balances by a simpler rule, written out small. Copies take no time and need no slots, and every rule keeps the segments of an extent in different racks. */
+/**
+ * A model of threshold-based balancing, as in HDFS and Ozone. Copies take no time and need no slots. An extent's
+ * segments stay in different racks.
+ */
 final class NaiveRun {
     static final String TITLE = "threshold of 10 points";
 
@@ -43,7 +46,10 @@ final class NaiveRun {
                 && truth.fills().getMin() >= 1 - EVEN_WITHIN;
     }
 
-    /** From the fullest to the emptiest, as long as any chunk is further than the threshold from the mean. */
+    /**
+     * Moves segments from the fullest chunk to the emptiest while any chunk is further than the threshold from the
+     * mean.
+     */
     private void threshold() {
 
         final double mean = (double) truth.chunks.stream()
@@ -64,7 +70,9 @@ final class NaiveRun {
         }
     }
 
-    /** Moves a segment to the emptiest chunk below its target, by the loads that the mover believes. */
+    /**
+     * Moves one of the owner's segments from the source to the emptiest eligible chunk. Returns false if none can move.
+     */
     private boolean moveOne(final int owner, final BalancedChunk source) {
         final List<Segment> held = truth.held(owner, source);
         final int first = held.isEmpty() ? 0 : random.nextInt(held.size());

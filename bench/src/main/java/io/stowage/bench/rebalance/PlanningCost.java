@@ -28,19 +28,22 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The processor time and the garbage of planning periods, in a cluster where every extent manager has segments on every chunk. */
+/**
+ * Measures the CPU time and garbage of balance planning, in a cluster where every extent manager has segments on every
+ * used chunk.
+ */
 final class PlanningCost implements AutoCloseable {
     private static final int MANAGERS = 64;
     private static final long PERIOD_MS = 1_000;
     private static final int MOVES = 1_000;
 
-    /** Of each extent manager in a period, as by default. */
+    /** The heartbeats per extent manager and period, as with default settings. */
     private static final int HEARTBEATS = 60;
 
-    /** Per TiB of a chunk and extent manager: half of the capacity. */
+    /** The segments per extent manager and TiB of capacity, which fills the chunks halfway. */
     private static final int SEGMENTS = 32;
 
-    /** What the floor reads for each row, in longs: a line of the cache. */
+    /** The baseline's stride in longs: one cache line per row. */
     private static final int ROW_LONGS = 8;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -56,7 +59,7 @@ final class PlanningCost implements AutoCloseable {
     private final int filled;
     private int nextSource;
 
-    /** What the cluster does. */
+    /** The balance activity during the measurement. */
     enum State {
         IDLE("idle"),
         WAITING("balancing, all slots in use"),
@@ -79,7 +82,7 @@ final class PlanningCost implements AutoCloseable {
             long floorNs,
             long garbageBytes) {}
 
-    /** While balancing, the last hundredth of the chunks is empty, so that all others have something to give. */
+    /** Builds the cluster. Unless it is idle, the last 1 % of the chunks are empty, so all others have data to move. */
     private PlanningCost(final int chunks, final State state) {
         shape = new FleetShape(chunks);
         this.state = state;
@@ -118,7 +121,7 @@ final class PlanningCost implements AutoCloseable {
         }
     }
 
-    /** The state hash of the same cluster: all at once, as below feature level 4, and in slices. */
+    /** Times the state hash of the idle cluster, both in one step (as below feature level 4) and in slices. */
     static HashCost ofHash(final int chunks, final int rounds) {
         try (PlanningCost cost = new PlanningCost(chunks, State.IDLE)) {
             final List<HashCost> all = IntStream.range(0, 2 * rounds)
@@ -173,14 +176,14 @@ final class PlanningCost implements AutoCloseable {
         final long planNs = threads.getCurrentThreadCpuTime() - startNs;
         long longestNs = planNs;
         long walksNs = 0;
-        // The first heartbeats are the longest. The others are timed together, for a look at this clock costs more than
-        // one of them.
+        // The first heartbeats are the slowest. The rest are timed together, because reading the CPU clock costs more
+        // than one heartbeat.
         for (int i = 0; i < MANAGERS; i++) {
             final long ns = beat(i, 1);
             longestNs = Math.max(longestNs, ns);
             walksNs += ns;
         }
-        // The first period only tells the engine that there are extent managers which take moves.
+        // In the first period, the engine only learns which extent managers accept moves.
         final boolean moves = filled < shape.chunks() && number > 0;
         final long indexNs = moves ? move(1) : 0;
         final long moveNs = moves ? move(Math.min(MOVES, filled / 10)) : 0;
@@ -219,7 +222,7 @@ final class PlanningCost implements AutoCloseable {
         return threads.getCurrentThreadCpuTime() - startNs;
     }
 
-    /** The mean time of moves that are asked for, granted and ended. */
+    /** Requests and ends {@code count} moves, and returns their mean CPU time in nanoseconds. */
     private long move(final int count) {
         final Sender manager = managers.getFirst();
         final long startNs = threads.getCurrentThreadCpuTime();
@@ -234,7 +237,7 @@ final class PlanningCost implements AutoCloseable {
         return (threads.getCurrentThreadCpuTime() - startNs) / count;
     }
 
-    /** Each asks until it has to wait. */
+    /** Requests moves for each extent manager until it gets no slot. */
     private void takeAllSlots() {
         for (int i = 0; i < MANAGERS; i++) {
             int asked = 0;
@@ -266,7 +269,7 @@ final class PlanningCost implements AutoCloseable {
         return local.repositioned().items().next();
     }
 
-    /** The time to look at as many rows as the engine has, one after the other. */
+    /** Returns the baseline: the CPU nanoseconds to read one cache line per space row sequentially. */
     private long floor() {
         final long startNs = threads.getCurrentThreadCpuTime();
         long sum = 0;

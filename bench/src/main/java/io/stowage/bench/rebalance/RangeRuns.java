@@ -19,7 +19,10 @@ import java.util.function.ToLongFunction;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
-/** Watches small drains and balances of random shapes as an operator would, and then looks whether the ranges that were shown for their ends held. */
+/**
+ * Checks the engine's time estimates. It polls small random drains and balances as an operator would, then tests
+ * whether the actual end was within every estimated range.
+ */
 final class RangeRuns {
     private static final long LOOK_MS = 5_000;
     private static final long FAR_MS = 600_000;
@@ -28,14 +31,14 @@ final class RangeRuns {
     private static final List<Change> DRAINS = List.of(Change.CHUNKS_LEAVE, Change.NODES_LEAVE, Change.RACK_LEAVES);
     private static final List<Change> BALANCES = List.of(Change.NODES_JOIN, Change.RACK_JOINS, Change.SKEW);
 
-    /** A range as it was shown; times count from that moment. */
+    /** An estimate of the remaining time, relative to {@code atMs}. */
     private record Shown(long atMs, long soonestMs, long latestMs) {}
 
     /**
-     * The ranges of a run.
+     * The estimates shown during one run.
      *
-     * @param endMs  when the last copy ended.
-     * @param seenMs when an operator saw the end, at most one look later than it could be seen.
+     * @param endMs when the last copy ended.
+     * @param seenMs when polling detected the end, at most one interval after the engine reported it.
      */
     private record Watched(List<Shown> shown, long endMs, long seenMs, long lessSpread) {
         boolean endedSooner() {
@@ -46,7 +49,10 @@ final class RangeRuns {
             return shown.stream().anyMatch(each -> Math.max(endMs, seenMs - LOOK_MS) > each.atMs + each.latestMs);
         }
 
-        /** One end of the ranges over the time that was truly left, where that was at least so long: the median, if there are any. */
+        /**
+         * Returns the median ratio of one bound of the estimates to the actual remaining time. Only estimates at least
+         * {@code leastMs} before the end count; the stream is empty if there are none.
+         */
         DoubleStream median(final ToLongFunction<Shown> end, final long leastMs) {
             final double[] ratios = shown.stream()
                     .filter(each -> endMs - each.atMs >= leastMs)
@@ -64,7 +70,7 @@ final class RangeRuns {
         final List<Watched> all = new ArrayList<>();
         while (all.size() < runs) {
             final Watched watched = watch(draw(isDrain, changesSpeed, isQuick, random), isDrain, random.nextLong());
-            // What is over before a range is shown proves nothing.
+            // Skip runs that ended before any estimate was shown.
             if (!watched.shown.isEmpty()) {
                 all.add(watched);
             }
@@ -140,7 +146,7 @@ final class RangeRuns {
         }
     }
 
-    /** False: it has ended. */
+    /** Records the drain's current estimate. Returns false once the drain has finished. */
     private static boolean lookAtDrain(final ModelCluster cluster, final List<Shown> shown) {
         final DrainReplyDecoder.RowsDecoder row = cluster.drain();
         if (hasProgress(row.startBytes() - row.leftBytes(), row.leftBytes())) {

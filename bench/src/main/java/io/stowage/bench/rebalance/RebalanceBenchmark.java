@@ -8,14 +8,14 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs the three parts: the cost of planning, balance beside simpler rules, and ranges for the end. */
+/** Measures planning cost, balance quality, and the accuracy of time estimates. */
 public final class RebalanceBenchmark {
     private RebalanceBenchmark() {}
 
-    /** Runs all; a seed gives the same figures each time, but for the cost. */
+    /** Runs the benchmark. All results except CPU times are deterministic for a seed. */
     public static RebalanceReport run(
             final boolean isQuick, final boolean isCostOnly, final long seed, final PrintStream progress) {
-        // First, while the compiler has seen nothing but this cluster.
+        // Measure this first, before other clusters affect the JIT compiler's profiles.
         progress.println("measuring the planning cost");
         final List<Cost> cost = Stream.of(PlanningCost.State.values())
                 .map(state -> PlanningCost.of(isQuick ? 200 : 10_000, state, isQuick ? 2 : 20))

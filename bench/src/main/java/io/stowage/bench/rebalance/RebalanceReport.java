@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a run of the benchmark showed. */
+/** Results of the rebalance benchmark. */
 public record RebalanceReport(
         Targets targets, List<Balance> balance, List<Ranges> ranges, List<Cost> cost, HashCost hash) implements Report {
-    /** What the engine is to keep. Besides: nothing moves twice or while idle, no extent loses spread, and there is no garbage. */
+    /**
+     * The engine's targets. In addition, nothing may move twice or while idle, no extent may lose spread, and planning
+     * must not allocate.
+     */
     public record Targets(double moved, double fullest, double emptiest, int periods, double inside, double periodMs) {
         static final Targets OURS = new Targets(1.02, 1.01, 0.98, 3, 0.95, 10);
 
@@ -25,10 +28,10 @@ public record RebalanceReport(
     }
 
     /**
-     * A scenario, and how everybody did.
+     * The results of one scenario.
      *
-     * @param idleBytes moved in the idle periods, which follow once the engine calls the cluster even.
-     * @param naive     by the name of the rule.
+     * @param idleBytes the bytes moved after the engine reported the cluster as even.
+     * @param naive the comparison rule's result by its name; empty if it did not run.
      */
     public record Balance(
             String scenario,
@@ -38,14 +41,14 @@ public record RebalanceReport(
             Map<String, BalanceOutcome> naive) {}
 
     /**
-     * How well the ranges held that were shown from a tenth of the progress on.
+     * The accuracy of the time estimates shown after 10 % progress.
      *
-     * @param inside  share of the runs whose end lay inside every one.
-     * @param sooner  runs that ended before one.
-     * @param later   runs that ended after one.
-     * @param width   of all ranges.
-     * @param far     of those shown ten minutes or more before the end; null: there were none.
-     * @param minutes that the median run took.
+     * @param inside the fraction of runs that ended within every estimate.
+     * @param sooner the number of runs that ended earlier than an estimate.
+     * @param later the number of runs that ended later than an estimate.
+     * @param width the width of all estimates.
+     * @param far the width of those shown at least ten minutes before the end, or null if there were none.
+     * @param minutes the median duration of a run.
      */
     public record Ranges(
             String kind,
@@ -58,20 +61,20 @@ public record RebalanceReport(
             double minutes,
             long lessSpread) {}
 
-    /** The ends of ranges, over the time that was truly left: medians of the runs' medians. */
+    /** The estimates' bounds divided by the actual remaining time, as medians of the runs' medians. */
     public record Width(double soonest, double latest) {}
 
     /**
-     * Processor time and garbage of a planning period: medians.
+     * The median CPU time and garbage of a planning period.
      *
-     * @param periodMs the next three together.
-     * @param planMs   of the tick that plans.
-     * @param walksMs  of all heartbeats, some of which walk the extent managers' rows.
-     * @param indexMs  of the first move after a plan, which sorts the chunks by how empty they are.
-     * @param sliceMs  of the longest single command among these.
-     * @param tickMs   of a tick that does not plan.
-     * @param floorMs  to read a line of the cache for each row.
-     * @param moveUs   of each further move: asked for, granted and ended.
+     * @param periodMs the sum of the next three components.
+     * @param planMs the tick that makes the plan.
+     * @param walksMs all heartbeats, some of which scan the extent managers' rows.
+     * @param indexMs the first move after a plan, which sorts the chunks by fill.
+     * @param sliceMs the longest single command among these.
+     * @param tickMs a tick that does not plan.
+     * @param floorMs the baseline of reading one cache line per row.
+     * @param moveUs requesting, granting and ending each further move.
      */
     public record Cost(
             String state,
@@ -88,10 +91,10 @@ public record RebalanceReport(
             long garbageBytes) {}
 
     /**
-     * Processor time of the members' state hash: medians.
+     * The median CPU time of the members' state hash.
      *
-     * @param wholeMs in one step, as below feature level 4.
-     * @param sliceMs of the longest slice.
+     * @param wholeMs the time in one step, as below feature level 4.
+     * @param sliceMs the time of the longest slice.
      */
     public record HashCost(double wholeMs, int slices, double sliceMs) {}
 

@@ -1,14 +1,14 @@
 package io.stowage.bench.rebalance;
 
 /**
- * A cluster that is 60 % full, and what changes in it.
+ * The topology of a 60 % full cluster, and the change that causes data to move.
  *
- * @param nodes       in each rack.
- * @param chunks      on each node.
- * @param unitExtents capacity of the smallest chunk, in extents.
- * @param sizes       1: all chunks are equal; 3: they are sized 1:2:4.
- * @param count       how many nodes or chunks the change is about.
- * @param isCoded     EC 4+2, not three replicas.
+ * @param nodes the nodes per rack.
+ * @param chunks the chunks per node.
+ * @param unitExtents the capacity of the smallest chunk in extents.
+ * @param sizes 1 for equal chunks, or 3 for sizes mixed 1:2:4.
+ * @param count the number of nodes or chunks that the change affects.
+ * @param isCoded whether extents use EC 4+2 instead of three replicas.
  */
 record Shape(int racks, int nodes, int chunks, int unitExtents, int sizes, Change change, int count, boolean isCoded) {
     static final long EXTENT_BYTES = 256L << 20;
@@ -16,17 +16,17 @@ record Shape(int racks, int nodes, int chunks, int unitExtents, int sizes, Chang
     static final int EC_PARITY = 2;
     static final int REPLICAS = 3;
 
-    /** Why anything has to move. */
+    /** The cause of data movement. */
     enum Change {
-        /** Empty nodes join, one rack after the other. */
+        /** Empty nodes join the racks in rotation. */
         NODES_JOIN,
         /** An empty rack joins. */
         RACK_JOINS,
-        /** Chunks were filled up to a fifth more or less than their share. */
+        /** Chunks start up to 20 % above or below their fair share. */
         SKEW,
-        /** Chunks are drained, each in another rack. */
+        /** Chunks in different racks are drained. */
         CHUNKS_LEAVE,
-        /** Nodes are drained, each in another rack. */
+        /** Nodes in different racks are drained. */
         NODES_LEAVE,
         /** A rack is drained. */
         RACK_LEAVES

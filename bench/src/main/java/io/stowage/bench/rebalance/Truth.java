@@ -12,7 +12,10 @@ import java.util.SplittableRandom;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/** Where every segment is, and what has moved. All figures come from here, none from the engine. */
+/**
+ * The simulation's actual segment locations and move counts. Balance results come from here, independently of the
+ * engine.
+ */
 final class Truth {
     private static final double FILL = 0.6;
     private static final long THIN_BLOCK_BYTES = 256L << 10;
@@ -26,7 +29,9 @@ final class Truth {
     private final List<List<Segment>> holdings;
     private final int[][] counts;
 
-    /** Fills the cluster at random, each segment of an extent in another rack, and makes the change. */
+    /**
+     * Fills the cluster at random, with each extent's segments in different racks, and applies the scenario's change.
+     */
     Truth(final BalanceScenario scenario, final long seed) {
         shape = scenario.shape();
         final int oldNodes = shape.racks() * shape.nodes();
@@ -105,12 +110,12 @@ final class Truth {
         counts[owner][segment.chunk.index]++;
     }
 
-    /** The segments of an extent manager on a chunk. */
+    /** Returns an extent manager's segments on a chunk. */
     List<Segment> held(final int owner, final BalancedChunk chunk) {
         return holdings.get(owner * chunks.size() + chunk.index);
     }
 
-    /** How many segments an extent manager has on each chunk now. */
+    /** Returns a copy of an extent manager's segment counts by chunk index. */
     int[] counts(final int owner) {
         return counts[owner].clone();
     }
@@ -128,7 +133,10 @@ final class Truth {
         segment.hasMoved = true;
     }
 
-    /** What each chunk should store: all are equally full, but a rack holds no more than one segment of each extent. */
+    /**
+     * Returns the ideal bytes per chunk: equal utilisation, except that a rack holds at most one segment of each
+     * extent.
+     */
     double[] targets() {
         final double total =
                 (double) chunks.stream().mapToLong(each -> each.storedBytes).sum();
@@ -149,7 +157,7 @@ final class Truth {
                 .toArray();
     }
 
-    /** The least that must move: what chunks store beyond their targets. */
+    /** Returns the minimum bytes that must move: the sum of the chunks' excess over their targets. */
     double lowerBoundBytes() {
         final double[] targets = targets();
         return chunks.stream()
@@ -157,7 +165,7 @@ final class Truth {
                 .sum();
     }
 
-    /** What the chunks that stay store, over their targets. */
+    /** Returns statistics of stored bytes divided by target bytes, for the chunks that are not being drained. */
     DoubleSummaryStatistics fills() {
         final double[] targets = targets();
         return staying()
@@ -176,7 +184,7 @@ final class Truth {
                 .sum();
     }
 
-    /** Extents of which more segments share a rack or a node than at first. */
+    /** Counts the extents with more segments sharing a rack or node than initially. */
     long lessSpread() {
         return extents.stream()
                 .filter(each -> pairs(each, chunk -> chunk.rack) > each.firstPairsInRack

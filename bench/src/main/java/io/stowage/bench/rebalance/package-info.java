@@ -1,6 +1,6 @@
 /**
- * How much balance moves and how even it ends, whether the ranges shown for the end of a drain hold, and what planning costs. The engine is the real one; chunks and extent
- * managers are models that speak its frames. Time is simulated, so that all figures but the cost are the same on every machine.
+ * Measures the data moved by balance, the resulting evenness, the accuracy of time estimates, and the cost of planning.
+ * The engine is real; chunks, extent managers and time are simulated, so only CPU times depend on the machine.
  */
 @NullMarked
 package io.stowage.bench.rebalance;

@@ -3,12 +3,12 @@ package io.stowage.bench.recover;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
-/** A clock, and the copies that run: each takes 10 seconds, more or less by a fifth. */
+/** A discrete-event scheduler for simulated copies, which take 8 to 12 seconds each. */
 final class Copies {
     static final double COPY_SECONDS = 10;
     private static final double VARIATION = 0.2;
 
-    /** What happens at a time; of several at once, who came first. */
+    /** A scheduled action. Simultaneous events run in the order in which they were scheduled. */
     private record Event(double at, long number, Runnable action) implements Comparable<Event> {
         @Override
         public int compareTo(final Event other) {
@@ -38,12 +38,12 @@ final class Copies {
         events.add(new Event(now + seconds, count++, action));
     }
 
-    /** Runs a copy. */
+    /** Schedules the completion of a copy that starts now. */
     void copy(final Runnable whenDone) {
         after(COPY_SECONDS * (1 - VARIATION + 2 * VARIATION * random.nextDouble()), whenDone);
     }
 
-    /** Goes to the next thing that happens; false if nothing does any more. */
+    /** Advances to the next event and runs it. Returns false if none is left. */
     boolean next() {
         final Event event = events.poll();
         if (event == null) {

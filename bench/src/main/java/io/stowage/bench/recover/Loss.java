@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * What a loss leaves behind: extents that miss a segment.
+ * The extents that need a rebuild after a scenario's chunks are lost.
  *
- * @param scenario that it is of.
- * @param extents  the least redundant first.
+ * @param extents the degraded extents, least redundant first.
  */
 record Loss(Scenario scenario, List<Extent> extents) {
-    /** An extent that misses one segment, or more, of which one is rebuilt. */
+    /** An extent that has lost at least one segment. Only one segment is rebuilt. */
     static final class Extent {
         private final int[] survivors;
 
@@ -21,12 +20,12 @@ record Loss(Scenario scenario, List<Extent> extents) {
             this.survivors = survivors;
         }
 
-        /** Chunks that have its other segments; not to be changed. */
+        /** Returns the chunks of the surviving segments. The caller must not modify the array. */
         int[] survivors() {
             return survivors;
         }
 
-        /** Segments that it may still lose. */
+        /** Returns how many more segments the extent can lose without data loss. */
         int redundancyLeft(final Scenario scenario) {
             return survivors.length - scenario.read();
         }
@@ -50,7 +49,7 @@ record Loss(Scenario scenario, List<Extent> extents) {
         return new Loss(scenario, extents);
     }
 
-    /** Chunks in racks apart. */
+    /** Picks random chunks in distinct racks for one extent. */
     private static int[] apart(final Scenario scenario, final SplittableRandom random) {
         final int[] chunks = new int[scenario.width()];
         int chosen = 0;
@@ -70,7 +69,10 @@ record Loss(Scenario scenario, List<Extent> extents) {
         return true;
     }
 
-    /** Few sets of chunks that hold whole extents, so that each chunk shares them with few others (Cidon et al., "Copysets", 2013). */
+    /**
+     * Builds a limited number of chunk sets for extents, so that each chunk shares extents with few others (Cidon et
+     * al., "Copysets", 2013).
+     */
     private static List<int[]> copysets(final Scenario scenario, final SplittableRandom random) {
         final List<int[]> sets = new ArrayList<>();
         final List<Integer> order = new ArrayList<>();
@@ -95,7 +97,7 @@ record Loss(Scenario scenario, List<Extent> extents) {
         return sets;
     }
 
-    /** Extents that cannot lose another segment. */
+    /** Counts the extents that have no redundancy left. */
     long atRisk() {
         return extents.stream()
                 .filter(extent -> extent.redundancyLeft(scenario) == 0)

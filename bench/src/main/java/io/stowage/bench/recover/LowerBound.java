@@ -5,10 +5,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The shortest time in which a loss can be rebuilt, in times that one copy takes: no schedule beats it. Each copy takes a slot at every chunk that is read and at the one
- * that is written, and what a few chunks alone can give must pass through their slots.
+ * Computes a lower bound on the rebuild time, in units of one copy's duration. Each copy needs a slot on every source
+ * and on the destination, so the total number of slots gives one bound.
  *
- * <p>The second part is a flow from extents to the chunks that they are read from (Dinic's algorithm), searched for the least time that lets all through.
+ * <p>The sources' own slots give another. It is found by a binary search for the shortest time at which the maximum
+ * flow from extents to sources (Dinic's algorithm) covers all reads.
  */
 final class LowerBound {
     private static final int STEPS = 14;
@@ -38,7 +39,7 @@ final class LowerBound {
         return most;
     }
 
-    /** Whether every extent can be read within a time. */
+    /** Returns whether the sources have enough slots to read every extent within this time. */
     private static boolean isEnough(final Loss loss, final double time) {
         final Scenario scenario = loss.scenario();
         final int extents = loss.extents().size();
@@ -57,7 +58,7 @@ final class LowerBound {
         return flow.most(source, sink) == (long) extents * scenario.read();
     }
 
-    /** A network of edges that carry whole units. */
+    /** A flow network with integer capacities. */
     private static final class Flow {
         private final List<List<Integer>> edges;
         private int[] target = new int[1024];
@@ -75,7 +76,7 @@ final class LowerBound {
             next = new int[nodes];
         }
 
-        /** Each edge has the one that leads back behind it. */
+        /** Adds an edge, followed by its residual edge at the next index. */
         void edge(final int from, final int to, final int capacity) {
             if (count + 2 > target.length) {
                 target = Arrays.copyOf(target, 2 * count);

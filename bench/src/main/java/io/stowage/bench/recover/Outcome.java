@@ -1,10 +1,10 @@
 package io.stowage.bench.recover;
 
 /**
- * How a rebuild went.
+ * The result of one rebuild. Times are in units of one copy's duration.
  *
- * @param time       until all was redundant again, in times that one copy takes.
- * @param atRiskTime until no extent was left that could not lose another segment; 0: there was none.
- * @param mostSlots  the most slots that were held at any chunk at once.
+ * @param time the time until all copies finished.
+ * @param atRiskTime the time until no extent was without redundancy; 0 if none was.
+ * @param mostSlots the peak number of slots in use on any chunk.
  */
 record Outcome(double time, double atRiskTime, int mostSlots) {}

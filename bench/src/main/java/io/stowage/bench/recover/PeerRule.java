@@ -1,13 +1,13 @@
 package io.stowage.bench.recover;
 
-/** How other systems hand out repairs, in principle: written anew, and run with the slots of the scenario. */
+/** Simplified models of how other systems schedule repairs. They use the scenario's slot limits. */
 enum PeerRule {
-    /** Every period the queue is gone through: a random source below its limit, a random destination. */
+    /** Scans the queue periodically, and picks a random source below its limit and a random destination. */
     HDFS,
 
-    /** The same with the least busy source, of which twice as many are told as run at once. */
+    /** Like HDFS, but picks the least busy source, and assigns it up to twice as many copies as it can run. */
     OZONE,
 
-    /** Each copy reserves its first source, and asks the destination while it holds that. */
+    /** Reserves a slot on the first source, and holds it while waiting for the destination. */
     CEPH
 }

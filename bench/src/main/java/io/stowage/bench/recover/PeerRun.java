@@ -5,14 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Rebuilds a loss by the rule of another system. A copy takes the slot of its source, and holds it until one is free at its destination.
+ * Simulates a rebuild with another system's rule. A copy holds its source's slot while it waits for one at the
+ * destination.
  *
- * <p>Whether reading and writing share the slots of a chunk or have half of them each is for the caller to try.
+ * <p>Reads and writes either share a chunk's slots, or get half each.
  */
 final class PeerRun {
     private static final double PERIOD_SECONDS = 1;
 
-    /** A repair that is on its way. */
+    /** A repair that has been assigned. */
     private record Copy(Loss.Extent extent, int source, int destination) {}
 
     private final Scenario scenario;
@@ -47,7 +48,7 @@ final class PeerRun {
         queue = loss.extents();
     }
 
-    /** The better of both ways to divide slots. */
+    /** Runs with shared and with split slots, and returns the faster result. */
     static Outcome of(final Loss loss, final PeerRule rule, final long seed) {
         final Outcome shared = new PeerRun(loss, rule, false, seed).rebuild();
         final Outcome split = new PeerRun(loss, rule, true, seed).rebuild();
@@ -63,7 +64,7 @@ final class PeerRun {
             handOut();
         }
         while (left > 0 && copies.next()) {
-            // all that happens is an event
+            // Each call runs one event.
         }
         final double time = left == 0 ? copies.seconds() / Copies.COPY_SECONDS : Double.POSITIVE_INFINITY;
         return new Outcome(time, atRiskTime / Copies.COPY_SECONDS, mostSlots);
@@ -109,7 +110,7 @@ final class PeerRun {
         return best;
     }
 
-    /** A chunk that is neither lost nor in the rack of a survivor. */
+    /** Picks a random chunk that is neither lost nor in a surviving segment's rack. */
     private int destination(final Loss.Extent extent) {
         while (true) {
             final int chunk = copies.random().nextInt(scenario.chunks());
@@ -123,7 +124,7 @@ final class PeerRun {
         }
     }
 
-    /** For one role, where they are split. */
+    /** Returns the slot limit that applies to reads or to writes. */
     private int slots() {
         return isSplit ? scenario.slots() / 2 : scenario.slots();
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
-/** Has Stowage and the rules of other systems rebuild the same losses. */
+/** Compares the rebuild times of Stowage and models of other systems on the same losses. */
 public final class RecoverBenchmark {
     static final String OURS = "stowage";
     private static final long LOSS_SEED = 7;
@@ -21,7 +21,7 @@ public final class RecoverBenchmark {
     /**
      * Runs all scenarios.
      *
-     * @param isQuick whether they are small ones, whose figures mean nothing.
+     * @param isQuick whether to scale them down for a smoke test.
      */
     public static RecoverReport run(
             final boolean isQuick, final int seeds, final int extentManagers, final PrintStream progress) {
@@ -33,7 +33,7 @@ public final class RecoverBenchmark {
         return new RecoverReport(extentManagers, results);
     }
 
-    /** Runs the first scenario alone, in which a rack is lost, and not with very many extent managers. */
+    /** Runs only the lost-rack scenario, without the variant for 1,024 extent managers. */
     public static Result lostRack(final boolean isQuick, final int seeds, final int extentManagers) {
         final Scenario first = Scenario.ALL.getFirst();
         return run(isQuick ? first.inSmall() : first, true, seeds, extentManagers);
@@ -48,7 +48,7 @@ public final class RecoverBenchmark {
         final Outcome ours = mean(seeds, seed -> StowageRun.of(loss, extentManagers, seed));
         time.put(OURS, ours.time() / bound);
         atRisk.put(OURS, ours.atRiskTime());
-        // How the others read an erasure code was not rebuilt.
+        // The other systems' erasure-coded rebuilds are not modelled.
         for (final PeerRule rule : scenario.data() == 0 ? PeerRule.values() : new PeerRule[0]) {
             final Outcome theirs = mean(seeds, seed -> PeerRun.of(loss, rule, seed));
             final String name = rule.name().toLowerCase(Locale.ROOT);

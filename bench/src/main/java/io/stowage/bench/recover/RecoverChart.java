@@ -13,11 +13,7 @@ public final class RecoverChart {
 
     private RecoverChart() {}
 
-    /**
-     * Writes the picture of a run.
-     *
-     * @param directory to write to; made where it is not there.
-     */
+    /** Writes {@code recover-time.svg}, creating the directory if needed. */
     public static void write(final RecoverReport report, final Path directory) {
         final List<RecoverReport.Result> results =
                 report.results().stream().filter(each -> each.time().size() > 1).toList();

@@ -9,24 +9,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run of the benchmark showed. Times are multiples of the shortest possible one, but for those at risk, which count in copies.
+ * Results of the recovery benchmark, with one row per scenario.
  *
- * @param extentManagers among which the extents were divided.
- * @param results        a row for each scenario.
+ * @param extentManagers the number of extent managers that shared the extents.
  */
 public record RecoverReport(int extentManagers, List<Result> results) implements Report {
     /**
-     * A scenario and how everybody did.
+     * The results of one scenario.
      *
-     * @param copies       segments to rebuild.
-     * @param bound        the shortest time possible, in times that one copy takes.
-     * @param time         by who rebuilt it, the time until all was redundant, over the bound.
-     * @param atRisk       by who rebuilt it, the time until no extent was left that could not lose another segment, in times that one copy takes.
-     * @param target       that Stowage's time is to keep.
-     * @param fewManagers  Stowage's time with one extent manager, over the bound.
-     * @param manyManagers the same with 1,024; null: not measured.
-     * @param mostSlots    the most slots that Stowage held at a chunk.
-     * @param slots        that a chunk has.
+     * @param copies the number of segments to rebuild.
+     * @param bound the shortest possible time, in copy durations.
+     * @param time each system's rebuild time divided by the bound.
+     * @param atRisk each system's time until no extent was without redundancy, in copy durations.
+     * @param target the limit for Stowage's relative time.
+     * @param fewManagers Stowage's relative time with one extent manager.
+     * @param manyManagers the same with 1,024, or null if not measured.
+     * @param mostSlots the peak number of slots that Stowage used on a chunk.
+     * @param slots the slot limit per chunk.
      */
     public record Result(
             String scenario,
@@ -41,7 +40,7 @@ public record RecoverReport(int extentManagers, List<Result> results) implements
             int mostSlots,
             int slots) {}
 
-    /** Whether more slots were held than there are: true: the run has failed. */
+    /** Returns whether Stowage exceeded a chunk's slot limit, which fails the run. */
     public boolean isBroken() {
         return results.stream().anyMatch(each -> each.mostSlots > each.slots);
     }

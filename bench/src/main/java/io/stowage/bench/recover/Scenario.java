@@ -3,16 +3,15 @@ package io.stowage.bench.recover;
 import java.util.List;
 
 /**
- * A cluster, and what it loses.
+ * A cluster with one chunk per node, and the chunks that it loses.
  *
- * @param chunksPerRack    one on each node.
- * @param segmentsPerChunk before the loss.
- * @param slots            of a chunk.
- * @param lostRacks        racks that lose chunks, the first ones.
- * @param lostPerRack      chunks that each of these loses.
- * @param scatter          chunks that share extents with a chunk; 0: all.
- * @param data             shards with data; 0: three replicas.
- * @param parity           shards with parity.
+ * @param segmentsPerChunk the mean number of segments before the loss.
+ * @param slots the slot limit per chunk.
+ * @param lostRacks the number of racks that lose chunks, starting with the first.
+ * @param lostPerRack the chunks lost in each of those racks.
+ * @param scatter the number of chunks that share extents with a given chunk; 0 for no limit.
+ * @param data the number of data shards, or 0 for three replicas.
+ * @param parity the number of parity shards.
  */
 record Scenario(
         String name,
@@ -28,7 +27,7 @@ record Scenario(
         int parity) {
     private static final int REPLICAS = 3;
 
-    /** All of them, as the page of benchmarks has them. */
+    /** The scenarios on the benchmark page. */
     static final List<Scenario> ALL = List.of(
             replicated("A", "a rack of 25 is lost, 8 slots", 25, 1_000, 8, 1, 20, 0),
             replicated("B", "the same, 32 slots", 25, 4_000, 32, 1, 20, 0),
@@ -56,7 +55,7 @@ record Scenario(
         return new Scenario(name, description, 25, 20, segmentsPerChunk, slots, 1, 20, 0, 8, 3);
     }
 
-    /** Of the time over the shortest possible one. */
+    /** Returns the target for the rebuild time divided by its lower bound. */
     double target() {
         if (data > 0) {
             return slots < 32 ? 1.2 : 1.1;
@@ -64,7 +63,7 @@ record Scenario(
         return racks < 10 && lostPerRack > 1 ? 1.02 : 1.1;
     }
 
-    /** Whether it is small enough to be run with very many extent managers too. */
+    /** Returns whether the scenario is small enough to also run with 1,024 extent managers. */
     boolean isForManyManagers() {
         return segmentsPerChunk <= 1_200;
     }
@@ -81,17 +80,17 @@ record Scenario(
         return rack(chunk) < lostRacks && chunk % chunksPerRack < lostPerRack;
     }
 
-    /** Segments of an extent. */
+    /** Returns the number of segments per extent. */
     int width() {
         return data == 0 ? REPLICAS : data + parity;
     }
 
-    /** Segments that are read to rebuild one. */
+    /** Returns the number of segments that are read to rebuild one. */
     int read() {
         return data == 0 ? 1 : data;
     }
 
-    /** The same in small, to see that it runs. */
+    /** Returns a scaled-down copy for smoke tests. */
     Scenario inSmall() {
         return new Scenario(
                 name,

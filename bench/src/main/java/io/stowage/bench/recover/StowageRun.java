@@ -21,7 +21,7 @@ import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Rebuilds a loss with Stowage's own engine, and the clients that extent managers use. A message takes no time. */
+/** Simulates a rebuild with the real engine and the SDK's extent protocol. Messages take no time. */
 final class StowageRun implements LocalEngine.Observer, AutoCloseable {
     private static final long CAPACITY = 1L << 46;
     private static final int LOST_CHUNK = 1_000_000;
@@ -102,7 +102,7 @@ final class StowageRun implements LocalEngine.Observer, AutoCloseable {
         copies.after(1, this::everySecond);
     }
 
-    /** Until nobody has anything to say. */
+    /** Polls the extent managers until none has work left. */
     private void settle() {
         while (!spokenTo.isEmpty()) {
             spokenTo.remove().listen();

@@ -1,6 +1,6 @@
 /**
- * How long it takes until all data is redundant again after chunks were lost: Stowage, with its real engine and clients, and the rules of other systems, each beside the
- * shortest time that any schedule could reach. Time is simulated, so that the figures are the same on every machine.
+ * Compares the time to restore redundancy after chunk loss with its lower bound, for Stowage's real engine and SDK and
+ * for models of other systems. Time is simulated, so the results do not depend on the machine.
  */
 @NullMarked
 package io.stowage.bench.recover;

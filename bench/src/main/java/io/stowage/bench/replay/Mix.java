@@ -1,14 +1,14 @@
 package io.stowage.bench.replay;
 
-/** What a journal consists of, once the fleet is there. */
+/** The mix of commands in a journal after the fleet's setup. */
 public enum Mix {
-    /** Keepalives of all chunks in turn: what a quiet cluster sends. */
+    /** Keepalives from all chunks in rotation, as in an idle cluster. */
     KEEPALIVES(1, 0),
 
-    /** A reservation of an extent of 3 replicas, then its return, and so on. */
+    /** Alternating reservations and frees of a three-replica extent. */
     RESERVATIONS(0, 1),
 
-    /** Three keepalives on one reservation or return. */
+    /** Three keepalives per reservation or free. */
     MIXED(3, 1);
 
     final int keepalives;

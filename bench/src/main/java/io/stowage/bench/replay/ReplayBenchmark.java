@@ -20,8 +20,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays a journal and reads it without applying, in turns. The time of the processor counts, so that whoever else runs on the
- * machine hides nothing.
+ * Compares replaying a journal with only reading it. It measures CPU time, to exclude waits caused by other processes.
  */
 public final class ReplayBenchmark {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -29,12 +28,11 @@ public final class ReplayBenchmark {
     private ReplayBenchmark() {}
 
     /**
-     * Runs it, and leaves nothing behind.
+     * Runs the benchmark, and deletes its files.
      *
-     * @param rounds    that count; one more warms up.
-     * @param directory for the journals; null: a temporary one.
-     * @param progress  told what goes on, a line a step.
-     * @throws BenchException if the replay does not give the state that was written.
+     * @param rounds the number of measured rounds, after one for warm-up.
+     * @param directory the parent of the run's directory, or null for the system's temporary directory.
+     * @throws BenchException if the replay does not reproduce the original state.
      */
     public static ReplayReport run(
             final int chunks,

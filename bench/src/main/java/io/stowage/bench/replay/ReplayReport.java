@@ -6,24 +6,17 @@ import io.stowage.bench.output.ReportText;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Replay beside reading.
- *
- * @param rows   of each mix.
- * @param chunks in the fleet.
- */
+/** Results of the replay benchmark, with one row per command mix. */
 public record ReplayReport(List<Row> rows, int chunks, int rounds, Machine machine) implements Report {
     private static final double SHARE_TARGET = 0.3;
     private static final double RATE_TARGET = 3e6;
 
     /**
-     * One mix; rates are medians of the rounds.
+     * The results of one command mix. Rates are medians, per second of CPU time.
      *
-     * @param mix             what the journal consists of.
-     * @param commands        in the journal.
-     * @param readPerSecond   commands read and verified, on one core.
-     * @param replayPerSecond commands replayed, on one core.
-     * @param share           replayed of read.
+     * @param commands the number of commands in the journal.
+     * @param readPerSecond the rate of reading and verifying.
+     * @param share the replay rate divided by the read rate.
      */
     public record Row(Mix mix, long commands, double readPerSecond, double replayPerSecond, double share) {}
 

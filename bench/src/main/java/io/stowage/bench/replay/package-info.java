@@ -1,4 +1,4 @@
-/** Replay of a journal beside reading it without applying: how much of the time is the engine's. */
+/** Compares journal replay with only reading the journal, which shows the engine's share of the time. */
 @NullMarked
 package io.stowage.bench.replay;
 

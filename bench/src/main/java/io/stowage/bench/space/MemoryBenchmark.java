@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The engine's memory with a row of every extent manager on every chunk, the heap while it works, and its state as a file. */
+/**
+ * Measures the engine's off-heap memory, heap use under load, and snapshot cost, with rows for every extent manager on
+ * every chunk.
+ */
 public final class MemoryBenchmark {
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final String RESIDENT = "VmRSS:";
@@ -19,10 +22,9 @@ public final class MemoryBenchmark {
     private MemoryBenchmark() {}
 
     /**
-     * Runs it.
+     * Runs the benchmark.
      *
-     * @param commands that the engine works through, in ten parts.
-     * @param progress told what goes on, a line a step.
+     * @param commands the number of measured commands. The heap is sampled after each tenth.
      */
     public static MemoryReport run(final int chunks, final long commands, final PrintStream progress) {
         final Machine machine = Machine.now();
@@ -33,7 +35,7 @@ public final class MemoryBenchmark {
                     .visitTables((name, rows, highWater, capacity) ->
                             tables.add(new MemoryReport.TableRow(name, rows, capacity)));
             final long turns = Math.max(10, commands / COMMANDS_A_TURN);
-            // Half of it warms up: until then the compilers still work, on this thread's account too.
+            // Warm up first, because JIT compilation also causes allocations on this thread.
             work(fixture, turns / 2);
             final List<Long> heap = new ArrayList<>();
             heap.add(heapAfterCollection());
@@ -59,7 +61,7 @@ public final class MemoryBenchmark {
         }
     }
 
-    /** Reserves and gives back, all over the cluster; gives back what that allocated on the heap. */
+    /** Reserves and frees segments across the cluster, and returns the heap bytes allocated meanwhile. */
     private static long work(final SpaceFixture fixture, final long turns) {
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final long before = threads.getCurrentThreadAllocatedBytes();

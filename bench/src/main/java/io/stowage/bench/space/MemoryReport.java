@@ -6,16 +6,14 @@ import io.stowage.bench.output.ReportText;
 import java.util.List;
 
 /**
- * Memory of an engine at work.
+ * The memory use of an engine under load.
  *
- * @param chunks        in the cluster.
- * @param ems           extent managers, each with a thick and a thin row on every chunk.
- * @param offHeapBytes  of all tables and indexes, taken at start.
- * @param tables        rows of each.
- * @param heapBytes     used after a collection: before the work, and behind each part of it.
- * @param garbageBytes  allocated on the heap by the engine's thread meanwhile.
- * @param residentBytes of the whole process at the end; 0 where the system does not tell.
- * @param snapshot      of the state at the end.
+ * @param ems the number of extent managers, each with a thick and a thin row on every chunk.
+ * @param offHeapBytes the size of all tables and indexes, which are allocated at startup.
+ * @param heapBytes the live heap before the load and after each tenth of it.
+ * @param garbageBytes the heap bytes allocated by the engine's thread.
+ * @param residentBytes the process's final resident set size, or 0 if unavailable.
+ * @param snapshot the cost of a snapshot of the final state.
  */
 public record MemoryReport(
         int chunks,
@@ -33,11 +31,7 @@ public record MemoryReport(
     private static final double TARGET_MIB = 256;
     private static final double TARGET_START_MS = 1_000;
 
-    /**
-     * A table.
-     *
-     * @param capacity rows at most.
-     */
+    /** The used and maximum row counts of an engine table. */
     public record TableRow(String name, long rows, long capacity) {}
 
     @Override

@@ -11,13 +11,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 
 /**
- * The state as a file: written and forced as a server publishes it, read as mere bytes, and loaded into fresh tables as a server
- * starts from it. Medians of a few turns.
+ * The size of a snapshot, and the median times to write and load it.
  *
- * @param bytes     of the file.
- * @param publishMs writing, forcing and naming it, milliseconds.
- * @param readMs    reading its bytes once they are in the page cache: the floor of a start, milliseconds.
- * @param startMs   taking the memory of the tables, reading, checking and loading it, milliseconds.
+ * @param publishMs the time to write, sync and rename the file.
+ * @param readMs the baseline for loading: the time to read the file from the page cache.
+ * @param startMs the time to allocate the tables and to read, verify and load the file.
  */
 public record SnapshotFigures(long bytes, double publishMs, double readMs, double startMs) {
     private static final int TURNS = 5;

@@ -16,32 +16,32 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Each change of the accounting and the view of it as one command: encoded, dispatched, decoded, applied, answered. Reservations
- * name a preferred chunk that takes them, so that nothing is drawn: what is measured is the accounting, not the placement.
+ * Times each space accounting update and query as a whole command, from encoding to reply. Reservations name a
+ * preferred chunk that accepts them, so the cost of choosing a chunk is excluded.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class SpaceBenchmark {
     private static final int BURST = 1_024;
 
-    /** Makes the benchmark; called by JMH. */
+    /** Called by JMH. */
     public SpaceBenchmark() {}
 
-    /** A small and a large cluster in one JVM, one iteration each in turns: what disturbs the one disturbs the other. */
+    /** A small and a large cluster in one JVM. Iterations alternate between them, so noise affects both equally. */
     @State(Scope.Thread)
     public static class Cluster {
-        /** Chunks of the small and of the large cluster. */
+        /** The chunk counts of the small and the large cluster. */
         @Param("100x10000")
         public String sizes = "";
 
-        /** Which of them are touched. */
+        /** Selects the chunks that commands access. */
         @Param({"SAME", "ALL"})
         public Touch touch = Touch.SAME;
 
         private final List<SpaceFixture> fixtures = new ArrayList<>();
         private int turn = -1;
 
-        /** Makes the state; called by JMH. */
+        /** Called by JMH. */
         public Cluster() {}
 
         /** Builds both clusters. */
@@ -52,13 +52,13 @@ public class SpaceBenchmark {
             }
         }
 
-        /** It is the other cluster's turn; the small one begins. */
+        /** Switches to the other cluster, starting with the small one. */
         @Setup(Level.Iteration)
         public void takeTurns() {
             turn = (turn + 1) % fixtures.size();
         }
 
-        /** Gives the memory back. */
+        /** Frees the engines' memory. */
         @TearDown(Level.Trial)
         public void close() {
             fixtures.forEach(SpaceFixture::close);
@@ -69,12 +69,12 @@ public class SpaceBenchmark {
         }
     }
 
-    /** A burst of pairs that were changed on the clock, or are to be. */
+    /** Remembers the (extent manager, chunk) pairs of one burst, for untimed setup or cleanup. */
     @State(Scope.Thread)
     public static class Burst extends Cluster {
         private final int[] pairs = new int[BURST];
 
-        /** Makes the state; called by JMH. */
+        /** Called by JMH. */
         public Burst() {}
 
         final int next(final int i) {
@@ -87,13 +87,13 @@ public class SpaceBenchmark {
         }
     }
 
-    /** Thick reservations are made on the clock and given back off it. */
+    /** State for timing thick reservations, which are freed between invocations. */
     @State(Scope.Thread)
     public static class ThickReserved extends Burst {
-        /** Makes the state; called by JMH. */
+        /** Called by JMH. */
         public ThickReserved() {}
 
-        /** Gives back. */
+        /** Frees the burst's reservations. */
         @TearDown(Level.Invocation)
         public void giveBack() {
             for (int i = 0; i < BURST; i++) {
@@ -102,13 +102,13 @@ public class SpaceBenchmark {
         }
     }
 
-    /** Thin reservations are made on the clock and given back off it. */
+    /** State for timing thin reservations, which are freed between invocations. */
     @State(Scope.Thread)
     public static class ThinReserved extends Burst {
-        /** Makes the state; called by JMH. */
+        /** Called by JMH. */
         public ThinReserved() {}
 
-        /** Gives back. */
+        /** Frees the burst's reservations. */
         @TearDown(Level.Invocation)
         public void giveBack() {
             for (int i = 0; i < BURST; i++) {
@@ -117,13 +117,13 @@ public class SpaceBenchmark {
         }
     }
 
-    /** Reservations are made off the clock and given back on it. */
+    /** State for timing frees of reservations that are made between invocations. */
     @State(Scope.Thread)
     public static class GivenBack extends Burst {
-        /** Makes the state; called by JMH. */
+        /** Called by JMH. */
         public GivenBack() {}
 
-        /** Reserves. */
+        /** Makes the reservations for the next burst. */
         @Setup(Level.Invocation)
         public void reserve() {
             for (int i = 0; i < BURST; i++) {
@@ -132,13 +132,13 @@ public class SpaceBenchmark {
         }
     }
 
-    /** Segments become thin on the clock and thick again off it. */
+    /** State for timing conversions to thin, which are undone between invocations. */
     @State(Scope.Thread)
     public static class Thinned extends Burst {
-        /** Makes the state; called by JMH. */
+        /** Called by JMH. */
         public Thinned() {}
 
-        /** Makes them thick again. */
+        /** Makes the burst's segments thick again. */
         @TearDown(Level.Invocation)
         public void restore() {
             for (int i = 0; i < BURST; i++) {
@@ -147,13 +147,13 @@ public class SpaceBenchmark {
         }
     }
 
-    /** Destinations are reserved on the clock and given back off it. */
+    /** State for timing reposition reservations, which are freed between invocations. */
     @State(Scope.Thread)
     public static class RxReserved extends Burst {
-        /** Makes the state; called by JMH. */
+        /** Called by JMH. */
         public RxReserved() {}
 
-        /** Gives back. */
+        /** Frees the burst's reservations. */
         @TearDown(Level.Invocation)
         public void giveBack() {
             for (int i = 0; i < BURST; i++) {
@@ -162,13 +162,13 @@ public class SpaceBenchmark {
         }
     }
 
-    /** Destinations are reserved off the clock and given back on it. */
+    /** State for timing frees of reposition reservations that are made between invocations. */
     @State(Scope.Thread)
     public static class RxGivenBack extends Burst {
-        /** Makes the state; called by JMH. */
+        /** Called by JMH. */
         public RxGivenBack() {}
 
-        /** Reserves. */
+        /** Makes the reservations for the next burst. */
         @Setup(Level.Invocation)
         public void reserve() {
             for (int i = 0; i < BURST; i++) {
@@ -177,19 +177,19 @@ public class SpaceBenchmark {
         }
     }
 
-    /** The view of a chunk's space: free bytes. */
+    /** Queries a chunk's space, and returns its free bytes. */
     @Benchmark
     public long view(final Cluster cluster) {
         return cluster.fixture().view();
     }
 
-    /** A keepalive with both tiers, whose measurements change, and with the last fence. */
+    /** Sends a keepalive with the latest fence and changing measurements for both tiers. */
     @Benchmark
     public long keepAlive(final Cluster cluster) {
         return cluster.fixture().keepAlive();
     }
 
-    /** A reservation of one thick segment. */
+    /** Reserves one thick segment per operation. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void reserveThick(final ThickReserved burst) {
@@ -198,7 +198,7 @@ public class SpaceBenchmark {
         }
     }
 
-    /** A reservation of one thin segment. */
+    /** Reserves one thin segment per operation. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void reserveThin(final ThinReserved burst) {
@@ -207,7 +207,7 @@ public class SpaceBenchmark {
         }
     }
 
-    /** One segment is given back. */
+    /** Frees one segment per operation. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void free(final GivenBack burst) {
@@ -216,13 +216,13 @@ public class SpaceBenchmark {
         }
     }
 
-    /** A delta of one row. */
+    /** Sends a delta with one row. */
     @Benchmark
     public void delta(final Cluster cluster) {
         cluster.fixture().delta();
     }
 
-    /** One thick segment becomes thin. */
+    /** Converts one thick segment to thin per operation. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void updateProvision(final Thinned burst) {
@@ -231,7 +231,7 @@ public class SpaceBenchmark {
         }
     }
 
-    /** The destination of a reposition is reserved. */
+    /** Reserves one reposition destination per operation. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void reserveRx(final RxReserved burst) {
@@ -240,7 +240,7 @@ public class SpaceBenchmark {
         }
     }
 
-    /** The destination of a reposition is given back. */
+    /** Frees one reposition destination per operation. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void freeRx(final RxGivenBack burst) {
@@ -249,7 +249,7 @@ public class SpaceBenchmark {
         }
     }
 
-    /** A full report; {@link SpaceReport} gives its time for each row. */
+    /** Sends a full space report. {@link SpaceReport} shows its time per row. */
     @Benchmark
     public void report(final Cluster cluster) {
         cluster.fixture().report();

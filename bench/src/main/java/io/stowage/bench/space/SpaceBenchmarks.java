@@ -26,20 +26,20 @@ public final class SpaceBenchmarks {
     private SpaceBenchmarks() {}
 
     /**
-     * How a full run is measured.
+     * Returns the options for a full run.
      *
-     * @param iterations measured in each of them at each size.
+     * @param iterations the measured iterations per fork and cluster size.
      */
     public static MicroOptions full(final int forks, final int iterations, final String include) {
         return new MicroOptions(List.of(SMALL, LARGE), ALL + include, forks, 2 * iterations, 300, false);
     }
 
-    /** A run that shows that everything works; the times mean nothing. */
+    /** Returns the options for a smoke test, whose timings are not meaningful. */
     public static MicroOptions quick(final String include) {
         return new MicroOptions(List.of(SMALL, QUICK_LARGE), ALL + include, 1, 2, 50, true);
     }
 
-    /** Runs them. */
+    /** Runs the selected benchmarks at both cluster sizes. */
     public static SpaceReport run(final MicroOptions options, final PrintStream progress) {
         final Machine machine = Machine.now();
         final List<SpaceResult> results = new ArrayList<>();
@@ -57,7 +57,7 @@ public final class SpaceBenchmarks {
                 machine);
     }
 
-    /** JMH's iterations are those of the small and of the large cluster in turns. */
+    /** Extracts the result for one cluster size from JMH's iterations, which alternate between the sizes. */
     private static SpaceResult result(final RunResult run, final List<Integer> sizes, final int turn) {
         final String benchmark = run.getParams().getBenchmark();
         final String operation = benchmark.substring(benchmark.lastIndexOf('.') + 1);

@@ -22,8 +22,8 @@ import io.stowage.engine.state.SpaceClass;
 import java.util.Random;
 
 /**
- * A cluster in which every one of 64 extent managers has a thick and a thin row on every chunk, and one more has rows on 64
- * chunks only. Each method is one command, or one query; anything but OK fails. Allocates nothing after its start.
+ * An engine in which 64 extent managers each have a thick and a thin row on every chunk, and one more has rows on only
+ * 64 chunks. Its operations send commands or queries without allocating, and throw on any refusal.
  */
 final class SpaceFixture implements AutoCloseable {
     static final int EMS = 64;
@@ -86,12 +86,12 @@ final class SpaceFixture implements AutoCloseable {
         return order;
     }
 
-    /** How much the engine holds. */
+    /** Returns the engine's table limits. */
     Limits limits() {
         return limits;
     }
 
-    /** The next pair of an extent manager and a chunk; every pair comes once in a pass. */
+    /** Returns the next encoded (extent manager, chunk) pair. Each pair occurs once per pass. */
     int next() {
         if (++turn == order.length) {
             turn = 0;
@@ -130,7 +130,7 @@ final class SpaceFixture implements AutoCloseable {
         return fences[index];
     }
 
-    /** Reserves one segment on the pair's chunk, which is preferred: nothing is drawn. */
+    /** Reserves one segment on the pair's chunk. It is the preferred chunk, so placement makes no random choice. */
     void reserve(final int pair, final int spaceClass) {
         final int chunk = chunkId(pair);
         final ReserveForAllocationWriter request = local.allocation(em(pair), version(pair));
@@ -151,7 +151,7 @@ final class SpaceFixture implements AutoCloseable {
         submit(free.encodedLength());
     }
 
-    /** Holds rx on the pair's chunk, which is preferred. */
+    /** Reserves the pair's chunk as the destination of a reposition. */
     void reposition(final int pair) {
         final int other = senders[(pair / EMS + 1) % senders.length].id();
         final ReserveForRepositionWriter request = local.reposition(em(pair), version(pair), RepositionKind.MIGRATE);
@@ -166,7 +166,7 @@ final class SpaceFixture implements AutoCloseable {
         free(pair, true, THICK);
     }
 
-    /** An rx of the report ends; in the next pass it runs again. */
+    /** Sends a delta that completes a reported incoming copy, or reverses that on odd passes. */
     void delta() {
         final int pair = next();
         final int sign = (pass & 1) == 0 ? 1 : -1;
@@ -188,7 +188,7 @@ final class SpaceFixture implements AutoCloseable {
         submit(rows.encodedLength());
     }
 
-    /** Rows of a {@link #report()}. */
+    /** Returns the number of rows that {@link #report()} sends. */
     static int rowsOfAReport(final Touch touch, final int chunkCount) {
         return 2 * touchedChunks(touch, chunkCount);
     }
@@ -197,7 +197,7 @@ final class SpaceFixture implements AutoCloseable {
         return touch == Touch.SAME ? Touch.SAME_CHUNKS : chunkCount;
     }
 
-    /** A full report of the next extent manager: all its rows change. */
+    /** Sends a full report in which every row has changed. */
     void report() {
         if (touchesTheSame) {
             report(EMS, touched);

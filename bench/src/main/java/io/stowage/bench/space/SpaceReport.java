@@ -11,26 +11,22 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * All operations at both sizes.
+ * The times of all accounting operations in a small and a large cluster.
  *
- * @param ratios  of the sizes.
- * @param sizes   of the tables.
- * @param options how it was measured.
+ * @param sizes the table sizes of both clusters.
  */
 public record SpaceReport(
         List<SpaceResult> results, List<Ratio> ratios, List<TableSizes> sizes, MicroOptions options, Machine machine)
         implements Report {
-    /** The ratio that is aimed at where the same chunks are touched. */
+    /** The target for the large cluster's time divided by the small one's, when the same chunks are accessed. */
     static final double TARGET = 1.3;
 
     /**
-     * What a large cluster costs over a small one.
+     * An operation's time in the large cluster divided by that in the small one.
      *
-     * @param touch     which chunks it names.
-     * @param small     in the small cluster.
-     * @param large     in the large cluster.
-     * @param ratio     of their median times.
-     * @param bestRatio of their best times.
+     * @param touch the chunks that the operation accesses.
+     * @param ratio the ratio of the median times.
+     * @param bestRatio the ratio of the best times.
      */
     public record Ratio(
             String operation, Touch touch, SpaceResult small, SpaceResult large, double ratio, double bestRatio) {}
@@ -61,7 +57,7 @@ public record SpaceReport(
                 && other.operation().equals(one.operation());
     }
 
-    /** Whether any operation makes garbage: true from a byte an operation on, if they make more in an iteration than JMH itself may. */
+    /** Returns whether any operation allocates, as defined by {@link MicroResult#isGarbage}. */
     public boolean makesGarbage() {
         return results.stream().anyMatch(each -> MicroResult.isGarbage(each.bytesPerOp(), each.operations()));
     }

@@ -1,14 +1,13 @@
 package io.stowage.bench.space;
 
 /**
- * One operation at one size.
+ * The result of one operation at one fleet size.
  *
- * @param touch      which chunks it names.
- * @param chunks     size of the fleet.
- * @param cpuNs      time of an operation on a processor, nanoseconds: that of the median iteration.
- * @param bestCpuNs  that of the best iteration, nanoseconds.
- * @param bytesPerOp garbage of an operation in the median iteration, bytes.
- * @param operations in the shortest iteration.
+ * @param touch the chunks that the operation accesses.
+ * @param cpuNs the median CPU time per operation.
+ * @param bestCpuNs the CPU time in the fastest iteration.
+ * @param bytesPerOp the median heap allocation.
+ * @param operations the smallest number of operations in any iteration.
  */
 public record SpaceResult(
         String operation,

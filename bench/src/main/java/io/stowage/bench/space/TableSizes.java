@@ -3,11 +3,10 @@ package io.stowage.bench.space;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How large the tables of a cluster are.
+ * The size of an engine's tables for one fleet size.
  *
- * @param chunks        size of the fleet.
- * @param spaceRows     rows of all reports in force.
- * @param offHeapBytes  of all tables together.
+ * @param spaceRows the rows of all current space reports.
+ * @param offHeapBytes the memory of all tables.
  */
 public record TableSizes(int chunks, long spaceRows, long offHeapBytes) {
     static TableSizes of(final int chunks) {

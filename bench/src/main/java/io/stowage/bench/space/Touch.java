@@ -1,12 +1,12 @@
 package io.stowage.bench.space;
 
-/** Which chunks the commands of a benchmark name, one after the other. */
+/** Selects the chunks that a benchmark's commands access. */
 public enum Touch {
-    /** The same 64 chunks whatever the size of the cluster: what is touched fits the same caches. */
+    /** The same 64 chunks in any cluster, so that the working set has a constant size. */
     SAME,
-    /** All chunks in random order: in a large cluster most of them are in no cache. */
+    /** All chunks in random order, which mostly misses the CPU caches in a large cluster. */
     ALL;
 
-    /** Chunks that {@link #SAME} names. */
+    /** The number of chunks that {@link #SAME} accesses. */
     static final int SAME_CHUNKS = 64;
 }

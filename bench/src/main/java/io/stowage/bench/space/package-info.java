@@ -1,7 +1,4 @@
-/**
- * What a change of the accounting costs, and that it costs the same in a small and in a large cluster: {@code stowage bench
- * space}.
- */
+/** Measures the engine's memory use, and whether the cost of space accounting depends on the cluster size. */
 @NullMarked
 package io.stowage.bench.space;
 

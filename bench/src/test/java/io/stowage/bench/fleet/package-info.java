@@ -1,4 +1,4 @@
-/** Tests. */
+/** Tests of the benchmark fleet. */
 @NullMarked
 package io.stowage.bench.fleet;
 

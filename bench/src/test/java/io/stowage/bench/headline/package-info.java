@@ -1,4 +1,4 @@
-/** Tests. */
+/** Tests of the README's comparison table. */
 @NullMarked
 package io.stowage.bench.headline;
 

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Our server is real; the peer is the program beside these tests, which prints canned figures. How fast anything is, is not looked at. */
+/** Runs a real Stowage server against a fake peer program that prints canned results. Timings are not checked. */
 class DurableBenchmarkTest {
     private static final Demand ONE = new Demand(1, 1);
     private static final Demand MANY = new Demand(8, 64);

@@ -23,8 +23,8 @@ class RateLoopTest {
 
         final Sample sample = new RateLoop(RATE).run(traffic(link), DURATION_NS);
 
-        // 1,000 commands were due in the first half of the stall, reservations all of them: nothing was granted to be
-        // freed.
+        // The 1,000 commands due in the first half of the stall are all reservations, because there was nothing to free
+        // yet.
         assertThat(sample.commands()).isEqualTo(5_000);
         assertThat(countAbove(sample, STALL_NS / 2))
                 .isBetween(950L, sample.latenciesNs().getTotalCount());
@@ -43,7 +43,7 @@ class RateLoopTest {
         assertThat(link.mostInFlight()).isEqualTo(8);
     }
 
-    /** A thread may get no processor for all of its turn. */
+    /** A thread may get no CPU time during its whole turn. */
     @Test
     void shouldMeasureAReservationHoweverShortTheTurn() {
         final Traffic traffic = traffic(new StallingLink(0));

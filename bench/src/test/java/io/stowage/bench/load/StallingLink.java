@@ -12,7 +12,7 @@ import java.util.Deque;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A server at the other end that answers at once, save for one stall that begins with the first command. */
+/** A fake server connection that replies immediately, except during one stall that starts with the first command. */
 final class StallingLink implements Link {
     private final EchoReplies replies;
     private final Deque<DirectBuffer> answers = new ArrayDeque<>();
@@ -73,7 +73,7 @@ final class StallingLink implements Link {
             try {
                 frames.onFrame(answer, 0, answer.capacity());
             } catch (final RuntimeException unseen) {
-                // As Aeron, which tells its error handler and not who polls.
+                // Like Aeron, do not propagate a handler's exception to the caller.
             }
             count++;
         }

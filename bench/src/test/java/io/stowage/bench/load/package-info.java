@@ -1,4 +1,4 @@
-/** Tests. */
+/** Tests of the load generators and the durable throughput benchmark. */
 @NullMarked
 package io.stowage.bench.load;
 

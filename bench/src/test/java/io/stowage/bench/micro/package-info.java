@@ -1,4 +1,4 @@
-/** Tests. */
+/** Tests of the JMH benchmarks' fixtures and report. */
 @NullMarked
 package io.stowage.bench.micro;
 

@@ -2,14 +2,17 @@ package io.stowage.bench.peers;
 
 import java.util.List;
 
-/** Stands in for the program of {@code bench/peers}, which is not built with this module: the same arguments, canned figures. */
+/**
+ * A fake of the {@code bench/peers} program, which is not built with this module. It accepts the same arguments, and
+ * prints canned results.
+ */
 public final class PeerMain {
     private PeerMain() {}
 
     /**
-     * Prints what the arguments ask for.
+     * Prints the canned result of a command.
      *
-     * @param args {@code list}, {@code time}, {@code fill} or {@code serve} and their options.
+     * @param args {@code list}, {@code time}, {@code fill} or {@code serve}, and its options.
      */
     public static void main(final String[] args) {
         final List<String> all = List.of(args);
@@ -37,7 +40,7 @@ public final class PeerMain {
         }
     }
 
-    /** Fails when two clients ask. */
+    /** Answers each input line, but exits with an error if it requests two clients. */
     private static void serve() {
         for (String turn = IO.readln(); turn != null; turn = IO.readln()) {
             if (turn.startsWith("2 ")) {

@@ -1,4 +1,4 @@
-/** A stand-in for a program that is not built with this module. */
+/** A fake of the {@code bench/peers} program for tests. */
 @NullMarked
 package io.stowage.bench.peers;
 

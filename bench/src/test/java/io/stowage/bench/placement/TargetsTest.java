@@ -144,7 +144,7 @@ class TargetsTest {
                 new Machine(2, "", "", "", 0));
     }
 
-    /** What the rules of others leave is no error of ours. */
+    /** Returns site results that include a poor one for another system's rule, which must not fail the run. */
     private static List<UnequalSites> sites(final double worstPlaced, final double withRoom) {
         return List.of(
                 new UnequalSites(Ask.BATCHED, 10, 1, worstPlaced, 0, "enough", withRoom, 40, 30, 500, 20),

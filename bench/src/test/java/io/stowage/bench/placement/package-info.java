@@ -1,4 +1,4 @@
-/** Tests. */
+/** Tests of the placement targets and report. */
 @NullMarked
 package io.stowage.bench.placement;
 

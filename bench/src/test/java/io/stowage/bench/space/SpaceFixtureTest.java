@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is measured does what it is called. */
+/** Checks that the benchmarked space operations leave the engine consistent. */
 class SpaceFixtureTest {
     @ParameterizedTest
     @EnumSource(Touch.class)

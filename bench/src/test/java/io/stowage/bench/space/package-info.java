@@ -1,4 +1,4 @@
-/** Tests. */
+/** Tests of the space benchmark's fixture. */
 @NullMarked
 package io.stowage.bench.space;
 

@@ -8,9 +8,11 @@ import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.Tables;
 
 /**
- * The size of a pool's tier that its extents can use: what is allocated, plus the free space that other nodes can match. Three replicas on nodes of 100, 100 and 20 can use 60.
+ * Computes how much of a pool's tier its extents can use: the allocated space, plus the free space that other nodes can
+ * match. For example, three replicas on nodes of sizes 100, 100 and 20 can use 60.
  *
- * <p>Chunks that are only temporarily unavailable count, or a reboot would empty the PERFORMANCE tier. Allocates nothing.
+ * <p>Chunks that are only temporarily unavailable are counted; otherwise a reboot would empty the PERFORMANCE tier. The
+ * computation allocates no memory.
  */
 public final class UsableTierSize {
     private final ChunkTable chunks;
@@ -20,11 +22,11 @@ public final class UsableTierSize {
     private final CandidateIndex index;
     private final TopologyOrder order;
 
-    // By position in the topology.
+    // Indexed by position in the topology order.
     private final long[] freeBytes;
     private final boolean[] isCounted;
 
-    /** By node, or by chunk where segments may share a node. */
+    /** Free bytes of each host: a node, or a chunk if segments may share a node. */
     private final long[] freeByPlace;
 
     public UsableTierSize(final Tables tables, final CandidateIndex index) {
@@ -39,7 +41,10 @@ public final class UsableTierSize {
         freeByPlace = new long[chunks.capacity()];
     }
 
-    /** Both sizes and the result leave out lost and draining chunks. Without extents that could be placed on the remaining nodes, all of the size is usable. */
+    /**
+     * Returns the usable size of the tier. Both size arguments and the result exclude lost and draining chunks. If the
+     * tier has no extents that could be placed on the remaining nodes, the whole size is usable.
+     */
     public long bytes(final int pool, final int tier, final long sizeBytes, final long allocatedBytes) {
         final int places = widths.inUse(pool, tier) == 0 ? 0 : measure(pool, tier);
         final int width = widths.widestWithin(pool, tier, places);
@@ -47,12 +52,12 @@ public final class UsableTierSize {
             return sizeBytes;
         }
         final long matchedBytes = allocatedBytes + width * FittingExtents.count(freeByPlace, places, width);
-        // A remainder below the width is rounding.
+        // A difference of fewer bytes than the width is a rounding error.
         final long usableBytes = sizeBytes - matchedBytes < width ? sizeBytes : matchedBytes;
         return Math.min(usableBytes, index.headroom().effectiveSize(pool, tier, width));
     }
 
-    /** Sums the free space of each place, and returns their number. */
+    /** Sums the free space of each host into {@code freeByPlace}, and returns the number of hosts. */
     private int measure(final int pool, final int tier) {
         index.prepare();
         for (int i = order.poolStart(pool); i < order.poolEnd(pool); i++) {

@@ -18,7 +18,7 @@ import io.stowage.engine.table.RowTable;
 public final class PlacementCheck {
     private static final long MIXER = 0x9E37_79B9_7F4A_7C15L;
 
-    /** Where the search for a better chunk has ended. */
+    /** The result of the search for a better chunk: a better one, the segment's own chunk, or no candidate. */
     private enum Found {
         BETTER,
         ITSELF,
@@ -61,7 +61,7 @@ public final class PlacementCheck {
     }
 
     /**
-     * Starts on the placements of one request for new extents.
+     * Prepares to check the placements of one request for new extents.
      *
      * @param localNodeId the node that should have a segment; 0 for none.
      */
@@ -78,7 +78,10 @@ public final class PlacementCheck {
         needsLocalSegment = getsFirstSegment(localChunks.emptiest(asked, localNode));
     }
 
-    /** A positive hash of what {@link #accepts} depends on, for any zone and node. Looks at every chunk of the pool. */
+    /**
+     * Returns a positive hash of the state that {@link #accepts} depends on, whatever the preferred zone and local
+     * node. Scans every chunk of the pool.
+     */
     public int fingerprint() {
         long hash = mix(mix(tables.cluster.topologyVersion(), areNodesApart) + tables.safety.current(), true);
         for (int position = order.poolStart(request.pool()); position < order.poolEnd(request.pool()); position++) {
@@ -97,7 +100,10 @@ public final class PlacementCheck {
         return (Long.rotateLeft(hash, 23) + (bit ? 2 : 1)) * MIXER;
     }
 
-    /** Takes the chunk row of each segment, or {@link RowTable#NONE} for an unknown chunk. */
+    /**
+     * Returns whether the placement would still be granted. The array holds the chunk row of each segment, or
+     * {@link RowTable#NONE} for an unknown chunk.
+     */
     public boolean accepts(final int[] placement) {
         boolean hasLocalSegment = false;
         spread.clear(request.pool(), areNodesApart);
@@ -160,7 +166,7 @@ public final class PlacementCheck {
         return searchSteps(chunk, belowHighWater);
     }
 
-    /** Follows the steps of the spread, best first, until one has the chunk or an alternative. */
+    /** Searches the spread steps, widest spread first, until one contains the chunk itself or an alternative to it. */
     private Found searchSteps(final int chunk, final boolean belowHighWater) {
         final int position = order.position(chunk);
         final boolean isInGroup = !belowHighWater || !isAboveHighWater(chunk);
@@ -179,7 +185,10 @@ public final class PlacementCheck {
         return Found.NOTHING;
     }
 
-    /** A segment on a critical host may only go to a critical host. */
+    /**
+     * Returns whether the current region has a candidate whose disk score exceeds {@code aboveScore}. For a segment on
+     * a critical host, only candidates on critical hosts count.
+     */
     private boolean hasAlternative(final int position, final boolean belowHighWater, final int aboveScore) {
         if (region.weigh() == 0) {
             return false;
@@ -195,7 +204,10 @@ public final class PlacementCheck {
         return false;
     }
 
-    /** A failing disk loses every draw, and a degraded one is not chosen for being local. */
+    /**
+     * Returns whether placement avoids the chunk: a failing disk loses every random draw, and a degraded one is not
+     * chosen for being local.
+     */
     private boolean isAvoided(final int chunk) {
         return tables.disks.score(chunk) == 0 || (chunks.node(chunk) == localNode && tables.disks.isAiling(chunk));
     }
@@ -204,7 +216,10 @@ public final class PlacementCheck {
         return !limits.staysBelowHighWater(chunk, tier, 0);
     }
 
-    /** The views cover segments up to the size of an extent, and the limits larger ones. */
+    /**
+     * Returns whether the chunk could receive the segment. The candidate views cover only segments up to the extent
+     * size, so the space limits are checked too.
+     */
     private boolean isCandidate(final int position, final boolean belowHighWater) {
         final int chunk = order.chunk(position);
         return index.views().contains(CandidateView.view(request.spaceClass(), false, belowHighWater), position)

@@ -39,7 +39,10 @@ final class DrainFillBound {
         widths = tables.extentWidths;
     }
 
-    /** For the targets that were found last. Not known if a chunk may become full, because it then passes segments on to any other. */
+    /**
+     * Returns the bound in parts per million, for the most recently computed targets. Returns {@code NOT_KNOWN} if a
+     * chunk may become full, because its segments can then go to any other chunk.
+     */
     long ppm(final int pool, final BalanceTargets targets) {
         long totalBytes = 0;
         long movingBytes = 0;

@@ -25,21 +25,21 @@ public final class RestoreWait {
         }
     }
 
-    /** An extent manager connects or asks for space. */
+    /** Starts the period, if it is pending. Called when an extent manager connects or requests space. */
     public void onContact(final long nowMs) {
         if (cluster.restoreWait() == NOT_STARTED) {
             cluster.restoreWait(activeMs(nowMs));
         }
     }
 
-    /** Whether the period has yet to end, even if no report is missing. */
+    /** Returns whether the period is pending or running, even if no report is missing. */
     public boolean isOpen(final long nowMs) {
         final long start = cluster.restoreWait();
         return start != NEVER_RESTORED
                 && (start == NOT_STARTED ? 0 : activeMs(nowMs) - start) < config.value(Setting.RESTORE_WAIT_MS);
     }
 
-    /** The number of extent managers that reservations are waiting for. */
+    /** Returns the number of extent managers whose reports reservations are waiting for. */
     public int awaited(final long nowMs) {
         if (!isOpen(nowMs)) {
             return 0;

@@ -10,7 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Failing calls and unapplied policies, as the extent managers report them. */
+/**
+ * Creates the health findings for failing application calls and unapplied policies, which the extent managers report.
+ */
 final class ApplicationFindings {
     private ApplicationFindings() {}
 

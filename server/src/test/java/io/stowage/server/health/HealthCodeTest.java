@@ -9,7 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The manual lists every code as the program knows it; {@code WRITE_REFERENCE=yes} in the environment writes the table anew. */
+/**
+ * Checks that the manual's table of health codes matches {@code HealthCode}. Set {@code WRITE_REFERENCE=yes} in the
+ * environment to regenerate the table.
+ */
 class HealthCodeTest {
     private static final Path PAGE = Path.of("..", "docs", "reference", "health.md");
     private static final String HEAD = "| code | level | means | what helps |\n| --- | --- | --- | --- |\n";

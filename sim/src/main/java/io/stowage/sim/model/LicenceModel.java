@@ -3,20 +3,20 @@ package io.stowage.sim.model;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The licence, and the raw capacity that counts against it. */
+/** Reference model of the licence and of the raw capacity that counts against it. */
 public final class LicenceModel {
     private final Map<Integer, Long> rawBytes = new HashMap<>();
     private long maxRawBytes;
     private long expiryMs;
 
-    /** No licence yet: nothing is limited. */
+    /** Creates a model without a licence, and so without limits. */
     public LicenceModel() {}
 
     /**
-     * A licence was told.
+     * Sets the licence.
      *
-     * @param licensedBytes raw capacity; 0: without limit.
-     * @param expiry        milliseconds of the log's clock; 0: never.
+     * @param licensedBytes the raw capacity allowed, or 0 for no limit.
+     * @param expiry the expiry time in milliseconds of log time, or 0 for never.
      */
     public void licence(final long licensedBytes, final long expiry) {
         maxRawBytes = licensedBytes;
@@ -24,23 +24,23 @@ public final class LicenceModel {
     }
 
     /**
-     * A chunk was registered, with a capacity that the licence covers.
+     * Records the registration of a chunk whose capacity the licence covers.
      *
-     * @param bytes raw capacity that it named; 0: none yet.
+     * @param bytes the raw capacity in the registration, or 0 if not yet known.
      */
     public void registered(final int chunk, final long bytes) {
         rawBytes.merge(chunk, bytes, Math::max);
     }
 
-    /** A chunk is gone. */
+    /** Stops counting the capacity of a removed chunk. */
     public void removed(final int chunk) {
         rawBytes.remove(chunk);
     }
 
     /**
-     * A chunk tells in a keepalive how large it is. What the licence covers counts from now on.
+     * Checks the raw capacity that a chunk reports in a keepalive, and records it if the licence covers it.
      *
-     * @return whether all of it is covered; if not, nothing that it grew by may be used.
+     * @return whether the whole capacity is covered; if not, none of the increase may be used.
      */
     public boolean covers(final int chunk, final long bytes) {
         final long known = rawBytes.getOrDefault(chunk, 0L);
@@ -55,7 +55,7 @@ public final class LicenceModel {
         return true;
     }
 
-    /** Whether the licence has run out: true: nothing new is registered or allocated. */
+    /** Returns whether the licence has expired, after which nothing new may be registered or allocated. */
     public boolean isExpired(final long timestampMs) {
         return expiryMs != 0 && timestampMs > expiryMs;
     }

@@ -3,32 +3,35 @@ package io.stowage.sim.model;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The slots that repositions hold, as naive as can be: who holds which, one by one. */
+/**
+ * Reference model of the slots that repositions hold. For simplicity, it lists every running reposition and keeps no
+ * totals.
+ */
 public final class SlotModel {
-    /** A reposition that runs. */
+    /** A running reposition, which holds one slot on each of its chunks. */
     private record Running(int em, long version, List<Integer> chunks) {}
 
     private final TreeMap<Long, Running> running = new TreeMap<>();
 
-    /** Nobody holds any. */
+    /** Creates a model in which no slot is held. */
     public SlotModel() {}
 
-    /** Slots that are held at a chunk. */
+    /** Returns the number of slots held on a chunk. */
     public long held(final int chunk) {
         return running.values().stream()
                 .filter(each -> each.chunks.contains(chunk))
                 .count();
     }
 
-    /** A reposition was granted. */
+    /** Records a granted reposition, which takes one slot on each of the chunks. */
     public void granted(final long number, final int em, final long version, final List<Integer> chunks) {
         running.put(number, new Running(em, version, List.copyOf(chunks)));
     }
 
     /**
-     * An extent manager said that repositions ended.
+     * Frees the slots of an extent manager's repositions numbered {@code first} to {@code last}, inclusive.
      *
-     * @param below space version below which it holds; 0: any.
+     * @param below only repositions granted at a lower space version end; 0 for no such limit.
      */
     public void ended(final int em, final long first, final long last, final long below) {
         running.subMap(first, true, last, true)
@@ -36,7 +39,7 @@ public final class SlotModel {
                 .removeIf(each -> each.em == em && (below == 0 || each.version < below));
     }
 
-    /** An extent manager is gone, or was silent for too long. */
+    /** Frees all slots of an extent manager that was removed or was unresponsive for too long. */
     public void forget(final int em) {
         running.values().removeIf(each -> each.em == em);
     }

@@ -8,15 +8,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Where the nodes stand, by the names that were told: zones, racks and bricks are what nodes name. */
+/**
+ * Reference model of the topology: the zone, rack and brick of each node. A failure domain exists only while some node
+ * names it.
+ */
 public final class TopologyModel {
     private static final String UNNAMED = "default";
 
     /**
-     * A place.
+     * The location of a node.
      *
-     * @param rack  name within the zone.
-     * @param brick name within the rack; a node without one stands for itself.
+     * @param rack the rack's name within the zone.
+     * @param brick the brick's name within the rack; a node without a brick counts as a brick of its own.
      */
     public record Names(String zone, String rack, String brick) {}
 
@@ -27,11 +30,11 @@ public final class TopologyModel {
     public TopologyModel() {}
 
     /**
-     * A node stands somewhere, now.
+     * Sets the location of a node.
      *
-     * @param zone  name; empty: that of nodes nobody has placed.
-     * @param rack  name; empty: the same.
-     * @param brick name; empty: none.
+     * @param zone the zone's name, or empty for the default zone.
+     * @param rack the rack's name, or empty for the default rack.
+     * @param brick the brick's name, or empty for none.
      */
     public void place(final int node, final String zone, final String rack, final String brick) {
         nodes.put(
@@ -42,22 +45,21 @@ public final class TopologyModel {
                         brick.isEmpty() ? "node " + node : "brick " + brick));
     }
 
-    /** A chunk registered on a node that may be new. */
+    /** Adds the node at the default location, unless it is known. Called when a chunk registers on it. */
     public void seen(final int node) {
         if (!nodes.containsKey(node)) {
             place(node, "", "", "");
         }
     }
 
-    /** A node is gone. */
     public void remove(final int node) {
         nodes.remove(node);
     }
 
     /**
-     * Where a node stands.
+     * Returns the location of a node.
      *
-     * @throws IllegalStateException if the model was not told.
+     * @throws IllegalStateException if the node is unknown.
      */
     public Names place(final int node) {
         final Names place = nodes.get(node);
@@ -67,20 +69,20 @@ public final class TopologyModel {
         return place;
     }
 
-    /** All zones. */
+    /** Returns the names of all zones that have a node. */
     public Set<String> zones() {
         final Set<String> zones = new HashSet<>();
         nodes.values().forEach(place -> zones.add(place.zone()));
         return zones;
     }
 
-    /** Where a node stands, by numbers that the model gives to the names. */
+    /** Returns the location of a node, with each failure domain identified by a number that this model assigns. */
     public Place numbers(final int node) {
         final Names at = place(node);
         return new Place(zone(at.zone()), number(at.zone(), at.rack()), number(at.zone(), at.rack(), at.brick()), node);
     }
 
-    /** The number of a zone, as in {@link #numbers}. */
+    /** Returns the number of a zone, as used by {@link #numbers}. */
     public int zone(final String name) {
         return number(name);
     }

@@ -8,15 +8,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How many segments the extents have that are in use. An extent manager has in a tier of a pool what it was granted there, until a report covers that. Of what was
- * covered, those widths are left that the report tells; one that tells none leaves all. A width that it was granted nowhere counts wherever it had wider extents, which it may have cut
- * down. Where it holds nothing any more, nothing is left.
+ * Reference model of the extent widths (segments per extent) in use, for each extent manager, pool and tier.
+ *
+ * <p>A granted width counts until a space report covers the grant. After that it remains only if the report lists it,
+ * or lists no widths at all. A reported width that was never granted counts wherever the extent manager had wider
+ * extents, which it may have narrowed. No width remains in a tier where the extent manager holds nothing.
  */
 public final class WidthModel {
-    /** Whose extents, and where. */
+    /** Identifies the extents of one extent manager in one tier of a pool. */
     private record Place(int em, int pool, Tier tier) {}
 
-    /** The widths that a report left, and those that were granted since, by the space version of the request. */
+    /**
+     * The widths that remained after the last report, and those granted since, keyed by the space version of the
+     * request.
+     */
     private static final class Known {
         private final Set<Integer> reported = new TreeSet<>();
         private final TreeMap<Long, Set<Integer>> granted = new TreeMap<>();
@@ -33,7 +38,7 @@ public final class WidthModel {
     /** Creates a cluster without extents. */
     public WidthModel() {}
 
-    /** Extents were granted. */
+    /** Records a grant of extents of the given width. */
     public void granted(final int em, final long version, final int pool, final Tier tier, final int width) {
         known(new Place(em, pool, tier))
                 .granted
@@ -42,11 +47,11 @@ public final class WidthModel {
     }
 
     /**
-     * A report took effect.
+     * Applies a completed space report.
      *
-     * @param version of the report: it covers what was granted below.
-     * @param told    widths of its extents, in whatever pool; none: it does not tell.
-     * @param held    tiers, by the id of the pool, in which the report has anything.
+     * @param version the report's space version; it covers grants with lower versions.
+     * @param told the widths that the report lists, for all pools together; empty if it does not report widths.
+     * @param held for each pool ID, the tiers in which the report has any space.
      */
     public void reported(
             final int em, final long version, final Set<Integer> told, final Map<Integer, Set<Tier>> held) {
@@ -66,7 +71,10 @@ public final class WidthModel {
         });
     }
 
-    /** What is told may stand in another pool: where some of it is known here, the rest of it does not count here. */
+    /**
+     * Returns the widths that remain in one tier after a report. Reported widths may belong to another pool, so if some
+     * of them are known in this tier, the others do not count here.
+     */
     private static Set<Integer> left(final Set<Integer> known, final Set<Integer> told) {
         if (told.isEmpty()) {
             return known;
@@ -75,12 +83,12 @@ public final class WidthModel {
         return known.isEmpty() ? told : known;
     }
 
-    /** An extent manager is gone with all that it had. */
+    /** Drops all widths of a removed extent manager. */
     public void forget(final int em) {
         places.keySet().removeIf(place -> place.em == em);
     }
 
-    /** Widths in use: segments of the extents; none: no extent is known. */
+    /** Returns the extent widths in use in a tier of a pool; empty if no extent is known there. */
     public Set<Integer> inUse(final int pool, final Tier tier) {
         final Set<Integer> widths = new TreeSet<>();
         places.forEach((place, known) -> {

@@ -1,6 +1,7 @@
 /**
- * What the simulator follows beside the accounting of {@code io.stowage.model.space}: the licence, slots, where nodes stand, and the
- * widths of extents. Plain collections, written from the specification and not from the engine.
+ * The reference models that the simulator uses in addition to the space accounting of {@code io.stowage.model.space}:
+ * licence, slots, topology and extent widths. They use plain collections, and are written from the specification, not
+ * from the engine.
  */
 @NullMarked
 package io.stowage.sim.model;

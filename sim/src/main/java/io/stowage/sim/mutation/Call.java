@@ -3,19 +3,19 @@ package io.stowage.sim.mutation;
 import java.lang.classfile.instruction.InvokeInstruction;
 
 /**
- * Calls in a method: all of a callee, or one of them in the order of the code. The number of them that there must be makes
- * sure that an edit means what it meant when it was written.
+ * Selects call sites within a method: all calls of one callee, or one of them. The expected number of call sites guards
+ * against an edit changing its meaning when the code changes.
  *
- * @param owner      simple name of the class that is called.
- * @param name       of the method that is called.
- * @param parameters how many it has; -1: any number.
- * @param which      the only one that is meant, from 1; 0: all.
- * @param sites      how many calls there must be.
+ * @param owner the simple name of the called class.
+ * @param name the name of the called method.
+ * @param parameters the called method's parameter count, or -1 for any.
+ * @param which the selected call site, counted from 1 in code order, or 0 for all.
+ * @param sites the expected number of call sites.
  */
 record Call(String owner, String name, int parameters, int which, int sites) {
     private static final int ANY = -1;
 
-    /** One call of {@code Owner.name}, or {@code Owner.name/parameters} where names are overloaded. */
+    /** Selects the only call of {@code Owner.name}, or of {@code Owner.name/parameters} for an overloaded method. */
     static Call of(final String callee) {
         final int dot = callee.indexOf('.');
         final int slash = callee.indexOf('/');
@@ -24,12 +24,12 @@ record Call(String owner, String name, int parameters, int which, int sites) {
         return new Call(callee.substring(0, dot), name, parameters, 0, 1);
     }
 
-    /** All calls, of which there must be so many. */
+    /** Selects all call sites, of which there must be exactly {@code count}. */
     Call all(final int count) {
         return new Call(owner, name, parameters, 0, count);
     }
 
-    /** The n-th of so many. */
+    /** Selects call site {@code nth}, counted from 1, of exactly {@code count}. */
     Call only(final int nth, final int count) {
         return new Call(owner, name, parameters, nth, count);
     }

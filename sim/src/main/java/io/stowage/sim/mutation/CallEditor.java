@@ -9,7 +9,7 @@ import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 
-/** Edits the calls of one method, and counts what it found. */
+/** Applies an edit to the selected call sites in one method's bytecode, and counts the calls of the callee. */
 final class CallEditor implements CodeTransform {
     private final Edit edit;
     private final Call call;
@@ -66,7 +66,10 @@ final class CallEditor implements CodeTransform {
         Change.push(code, TypeKind.from(invoke.typeSymbol().returnType()), 0);
     }
 
-    /** Arguments and receiver wait in locals until it is known whether the call is made. */
+    /**
+     * Emits code that skips the call if the argument equals {@code value}. The arguments and the receiver are saved in
+     * locals during the comparison.
+     */
     private static void dropWhere(
             final CodeBuilder code, final InvokeInstruction invoke, final int argument, final int value) {
         final int[] locals = spill(code, invoke, -1);
@@ -79,7 +82,10 @@ final class CallEditor implements CodeTransform {
         code.with(invoke).labelBinding(end);
     }
 
-    /** Takes the arguments after one off the stack, into locals. */
+    /**
+     * Emits code that moves the arguments after index {@code after} from the stack into locals. Returns the locals'
+     * slots, by argument index.
+     */
     private static int[] spill(final CodeBuilder code, final InvokeInstruction invoke, final int after) {
         final int[] locals = new int[invoke.typeSymbol().parameterCount()];
         for (int i = locals.length - 1; i > after; i--) {

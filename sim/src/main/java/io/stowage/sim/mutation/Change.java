@@ -7,27 +7,26 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 
-/** What becomes of a value on the operand stack. */
+/** A mutation of the value on top of the operand stack. */
 sealed interface Change {
-    /** The class of lists. */
     ClassDesc LIST = ConstantDescs.CD_List;
 
-    /** Another value in its place; a boolean is 0 or 1. */
+    /** Replaces the value with a constant; a boolean is 0 or 1. */
     record Constant(long value) implements Change {}
 
-    /** More, or less. */
+    /** Adds an amount, which may be negative. */
     record Plus(long amount) implements Change {}
 
-    /** So many times as much. */
+    /** Multiplies the value by a factor. */
     record Times(long factor) implements Change {}
 
-    /** One number in place of another, all others stay. */
+    /** Replaces the number {@code of} with {@code value}, and leaves all other numbers unchanged. */
     record Instead(int of, int value) implements Change {}
 
-    /** The nanoseconds of the machine's clock, which the engine must never look at. */
+    /** Replaces the value with {@code System.nanoTime()}, which the deterministic engine must never read. */
     record Clock() implements Change {}
 
-    /** A list without its last element. */
+    /** Drops the last element of a list. */
     record WithoutLast() implements Change {}
 
     /** Writes the code that changes the value on top of the stack. */
@@ -83,7 +82,7 @@ sealed interface Change {
                 .invokeinterface(LIST, "subList", MethodTypeDesc.of(LIST, ConstantDescs.CD_int, ConstantDescs.CD_int));
     }
 
-    /** Takes a value off the stack. */
+    /** Emits code that pops a value of the given kind. */
     static void pop(final CodeBuilder code, final TypeKind kind) {
         switch (kind.slotSize()) {
             case 0 -> {}
@@ -92,7 +91,7 @@ sealed interface Change {
         }
     }
 
-    /** Puts a number on the stack; of an object only {@code null} can be put. */
+    /** Emits code that pushes a number, or {@code null} if the kind is a reference. */
     static void push(final CodeBuilder code, final TypeKind kind, final long value) {
         switch (kind) {
             case LONG -> code.loadConstant(value);

@@ -3,10 +3,10 @@ package io.stowage.sim.mutation;
 import java.util.List;
 
 /**
- * Edits of one method of one class.
+ * The bytecode edits for one method of one class.
  *
- * @param className  of the class, with its package.
- * @param methodName of the method; with a slash and the number of parameters where names are overloaded.
- * @param edits      of its code, all of which must fit.
+ * @param className the fully qualified class name.
+ * @param methodName the method's name, followed by a slash and the parameter count if it is overloaded.
+ * @param edits the edits, all of which must match the method's code.
  */
 record ClassEdit(String className, String methodName, List<Edit> edits) {}

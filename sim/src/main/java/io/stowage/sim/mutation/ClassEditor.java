@@ -12,7 +12,10 @@ import java.lang.classfile.MethodElement;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.TypeKind;
 
-/** Edits the bytes of a class. An edit that does not fit exactly is an error: the check must not rot. */
+/**
+ * Applies edits to the bytecode of a class. An edit that does not match the code exactly is an error, so that a fault
+ * cannot become ineffective unnoticed.
+ */
 final class ClassEditor {
     private final String fault;
     private final ClassEdit edit;
@@ -78,7 +81,7 @@ final class ClassEditor {
         }
     }
 
-    /** What becomes of the code of the fault's method. */
+    /** Writes the new body of the method being edited. */
     private interface BodyEditor {
         void edit(MethodBuilder builder, MethodModel method);
     }

@@ -1,23 +1,23 @@
 package io.stowage.sim.mutation;
 
-/** What is changed in the code of one method. */
+/** A mutation of the bytecode of one method. */
 sealed interface Edit {
-    /** Calls are left out; what they would return is zero, false or null. */
+    /** Removes the selected calls, and uses zero, false or null as their result. */
     record Drop(Call call) implements Edit {}
 
-    /** Calls are left out where an argument has a certain value; for methods that return nothing. */
+    /** Skips the selected calls when an argument has the given value. Only for void instance methods. */
     record DropWhere(Call call, int argument, int value) implements Edit {}
 
-    /** Calls are made, but return something else. */
+    /** Makes the selected calls, but changes their result. */
     record Result(Call call, Change change) implements Edit {}
 
-    /** Calls are made with another argument, counted from 0. */
+    /** Changes one argument, counted from 0, of the selected calls. */
     record Argument(Call call, int argument, Change change) implements Edit {}
 
-    /** Another method of the same class, with the same parameters, is called. */
+    /** Redirects the selected calls to another method of the same class with the same signature. */
     record Redirect(Call call, String to) implements Edit {}
 
-    /** The method does nothing but return a number, or just return. */
+    /** Replaces the method's body with one that only returns {@code value}, or nothing if the method is void. */
     record Body(long value) implements Edit {}
 
     static Edit drop(final Call call) {

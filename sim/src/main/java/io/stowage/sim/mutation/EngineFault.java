@@ -5,17 +5,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A fault in one method of the engine or of the SDK.
+ * A deliberate bug, injected into one method of the engine or the SDK.
  *
- * @param law      that it breaks.
- * @param sentence that says what is wrong.
- * @param edit     of that method.
+ * @param law the invariant that the fault violates.
+ * @param sentence a one-sentence description of the fault.
+ * @param edit the bytecode edit that injects it.
  */
 record EngineFault(String name, Law law, String sentence, ClassEdit edit) implements Fault {
     private static final String ROOT = "io.stowage.";
     private static final String ENGINE = ROOT + "engine.";
 
-    /** The full name of a class below the engine's package, or of one that begins with {@code client.}. */
+    /**
+     * Returns the fully qualified form of a class name that is relative to the engine's package or begins with
+     * {@code client.}.
+     */
     static String className(final String shortName) {
         return (shortName.startsWith("client.") ? ROOT : ENGINE) + shortName;
     }

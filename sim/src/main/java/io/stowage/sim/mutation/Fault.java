@@ -1,39 +1,39 @@
 package io.stowage.sim.mutation;
 
-/** Something done wrong on purpose, and the law that it breaks. */
+/** A deliberate bug that the simulator must detect, and the invariant that it violates. */
 public sealed interface Fault permits EngineFault, WorldFault {
-    /** What it is called on the command line and in tables. */
+    /** Returns the fault's name, as used on the command line and in tables. */
     String name();
 
-    /** What is wrong. */
+    /** Returns a one-sentence description of the fault. */
     String sentence();
 
-    /** The law that it breaks. */
+    /** Returns the invariant that the fault violates. */
     Law law();
 
-    /** Where it is made: class and method of the engine, or what stands for the world around it. */
+    /**
+     * Returns where the fault is injected: a class and method, or a fixed label for a fault of the simulated clients.
+     */
     String place();
 
     /**
-     * Makes what runs simulations with the fault.
+     * Creates a runner for simulations with this fault. The bytecode edits are applied immediately.
      *
-     * @return a runner; edits that no longer fit are found when it is made, and loudly.
-     * @throws IllegalStateException if the code is no longer what the fault was written for.
+     * @throws IllegalStateException if an edit no longer matches the code.
      */
     FaultyRun open();
 
     /**
-     * The same with all checks left out that could come before the fault's own law.
+     * Like {@link #open}, but disables the checks that could detect the fault before its own invariant does.
      *
-     * @throws IllegalStateException if the code is no longer what the fault was written for.
+     * @throws IllegalStateException if an edit no longer matches the code.
      */
     FaultyRun openForItsLawAlone();
 
     /**
-     * Makes what shrinks the failures of simulations with the fault.
+     * Creates a shrinker for failing simulations with this fault. It also runs the resulting scenarios with the fault.
      *
-     * @return a shrinker, whose scenarios have run with the fault too.
-     * @throws IllegalStateException if the code is no longer what the fault was written for.
+     * @throws IllegalStateException if an edit no longer matches the code.
      */
     FaultyShrink openShrinker();
 }

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the faults of the engine from {@code faults.txt}, whose first lines tell the form. */
+/** Reads the engine and SDK faults from the resource {@code faults.txt}, whose header describes the format. */
 final class FaultTable {
     private static final String FILE = "faults.txt";
     private static final Map<String, Long> NAMED_VALUES = Map.of(
@@ -39,9 +39,9 @@ final class FaultTable {
     }
 
     /**
-     * One line.
+     * Parses one line of the file.
      *
-     * @throws IllegalStateException if it has another form.
+     * @throws IllegalStateException if the line is malformed.
      */
     static Fault fault(final String line) {
         try {

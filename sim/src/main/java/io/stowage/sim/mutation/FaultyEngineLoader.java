@@ -8,8 +8,9 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * Defines the engine, the SDK and the simulator anew, with a fault in one class. All else (the codecs, the
- * libraries) is that of the parent. The engine that is shipped holds no switch, not even a branch.
+ * A class loader that loads its own copy of the engine, the SDK and the simulator, with a fault injected into the
+ * bytecode. The shipped engine therefore needs no switch or branch for faults. Codecs and libraries come from the
+ * parent loader.
  */
 final class FaultyEngineLoader extends ClassLoader {
     private static final String ENGINE = "io.stowage.engine.";
@@ -28,17 +29,17 @@ final class FaultyEngineLoader extends ClassLoader {
         this.library = library;
     }
 
-    /** Makes a runner; all classes with edits are edited and verified here and now. */
+    /** Creates a runner in a new loader. All edited classes are loaded and verified immediately. */
     static FaultyRun open(final String fault, final Law law, final List<ClassEdit> edits) {
-        @SuppressWarnings("unchecked") // what is made here is a LoadedRun of that loader
+        @SuppressWarnings("unchecked") // the object is the new loader's LoadedRun or LoadedSafetyRun
         final BiFunction<Long, Integer, String> run = (BiFunction<Long, Integer, String>)
                 load(fault, edits, (law.isOfSafety() ? LoadedSafetyRun.class : LoadedRun.class).getName());
         return run::apply;
     }
 
-    /** Makes what shrinks failures; all classes with edits are edited and verified here and now. */
+    /** Creates a shrinker in a new loader. All edited classes are loaded and verified immediately. */
     static FaultyShrink openShrinker(final String fault, final List<ClassEdit> edits) {
-        @SuppressWarnings("unchecked") // what is made here is a LoadedShrink of that loader
+        @SuppressWarnings("unchecked") // the object is the new loader's LoadedShrink
         final BiFunction<List<Long>, Consumer<String>, List<String>> shrink =
                 (BiFunction<List<Long>, Consumer<String>, List<String>>)
                         load(fault, edits, LoadedShrink.class.getName());

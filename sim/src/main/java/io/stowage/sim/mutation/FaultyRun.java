@@ -1,11 +1,14 @@
 package io.stowage.sim.mutation;
 
-/** Runs simulations with a fault. */
+/** Runs simulations with an injected fault. */
 @FunctionalInterface
 public interface FaultyRun {
-    /** What stands for a run without a violation. */
+    /** The result of a run without a violation. */
     String NO_VIOLATION = "";
 
-    /** Runs one simulation: first violation, beginning with its law and a colon; {@link #NO_VIOLATION} if there is none. */
+    /**
+     * Runs one simulation and returns its first violation, which names the invariant before a colon, or
+     * {@link #NO_VIOLATION}.
+     */
     String firstViolation(long seed, int steps);
 }

@@ -4,14 +4,14 @@ import io.stowage.sim.shrink.Shrunk;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Shrinks failures of simulations with a fault. */
+/** Reduces a simulation that fails because of an injected fault to a small reproduction. */
 @FunctionalInterface
 public interface FaultyShrink {
     /**
-     * Runs one simulation and makes its failure small.
+     * Runs one simulation and shrinks its failure.
      *
-     * @param progress is told how far it is, in one line; called often.
-     * @return the small failure; empty if the simulation breaks no law.
+     * @param progress receives frequent one-line progress messages.
+     * @return the shrunk failure, or empty if the simulation violates no invariant.
      */
     Optional<Shrunk> shrink(long seed, int steps, Consumer<String> progress);
 }

@@ -4,13 +4,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How the simulator found a fault.
+ * Describes how the simulator detected an injected fault.
  *
- * @param seeds     it took, from 1 on.
- * @param check     that reported it first: a law, the naive {@code twin}, a {@code client} that was told nonsense, or an
- *                  {@code exception} that left the engine.
- * @param step      of the simulation at which it was reported; 0 if it is not known.
- * @param violation as it was reported.
+ * @param seeds the number of seeds needed, starting with seed 1.
+ * @param check the check that reported it first: an invariant's ID, {@code twin} (the reference model), {@code client}
+ *     (a client received an invalid reply), or {@code exception} (the engine threw one).
+ * @param step the simulation step at which it was reported, or 0 if unknown.
+ * @param violation the full text of the violation.
  */
 public record Finding(int seeds, String check, int step, String violation) {
 

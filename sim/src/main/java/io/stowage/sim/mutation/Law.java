@@ -1,17 +1,20 @@
 package io.stowage.sim.mutation;
 
-/** The laws that the simulator proves; a fault says which of them it breaks. */
+/** The invariants that the simulator checks. Each injected fault names the one that it violates. */
 public enum Law {
-    /** Never under-count: the engine counts at least what is there. */
+    /** Never under-count: the engine counts at least the space that is really in use. */
     S1,
 
-    /** Never over-commit: no grant passes the limit in force at its decision. */
+    /** Never over-commit: no grant exceeds the limit in force when it is decided. */
     S2,
 
-    /** Healing: after all reported and kept alive, the engine says exactly what is there. */
+    /** Healing: once all clients have sent their reports and keepalives, the engine's totals equal the real usage. */
     S3,
 
-    /** Slots: no extent manager runs more on a chunk than is counted for it, and no more is counted than may run. */
+    /**
+     * Slots: no extent manager runs more copies on a chunk than the engine counts for it, and the engine counts no more
+     * than the limit allows.
+     */
     S4,
 
     /** Placement: the hard rules hold for every location that is granted. */
@@ -20,34 +23,37 @@ public enum Law {
     /** Determinism: the same log gives the same state. */
     S6,
 
-    /** Fencing: nothing older than what is known, or of another cluster, changes state. */
+    /** Fencing: no command that is outdated or belongs to another cluster changes the state. */
     S7,
 
-    /** Aggregates: every sum that is kept equals the sum of its rows. */
+    /** Aggregates: every stored total equals the sum of its rows. */
     S9,
 
-    /** Growth: a new chunk, or more space, never lowers what new data may take. */
+    /** Growth: adding a chunk or capacity never reduces the space available to new data. */
     S10,
 
-    /** Loss: new data is refused for a rebuild only where no more than the configured share of what is left is free. */
+    /**
+     * Loss: new data is refused to keep rebuild headroom only if no more than the configured share of the remaining
+     * capacity is free.
+     */
     S11,
-    /** Survival: no claim of what the data survives exceeds the truth. */
+    /** Survival: Stowage never claims that the data survives more failures than it really does. */
     S13,
-    /** Stops: no stop check says yes wrongly, and a held yes stays true. */
+    /** Stops: no stop check wrongly approves a stop, and an approval stays valid while its stop lock is held. */
     S14,
-    /** Disk health: scores follow the evidence. */
+    /** Disk health: each disk's score follows from its reported measurements. */
     S15,
     /** Moves: spread repair, locality and balance never undo each other, and replicas follow their volumes. */
     S16,
     /** Tiers: modes follow each pool's fill, and conversions keep to their limits. */
     S17,
-    /** Durability: no acknowledged write is lost, and tables, disks and server come to agree. */
+    /** Durability: no acknowledged write is lost, and the extent tables, disks and server eventually agree. */
     S18,
-    /** Exceptions: one from the application never strands an extent. */
+    /** Exceptions: an exception from the application never leaves an extent stuck. */
     S19,
     /** Valid stock: a prefetched placement is one that the server would grant now. */
     S20,
-    /** Used stock: no allocation waits while a stock could serve it. */
+    /** Used stock: no allocation waits while a prefetched placement could serve it. */
     S21,
     /** Redundancy first: an extent that cannot be repaired in its tier goes to another. */
     S22,
@@ -60,7 +66,7 @@ public enum Law {
     /** Restores: no space is granted on totals that are known to be outdated. */
     S26;
 
-    /** Whether the histories of {@code SafetySimulation} check it. */
+    /** Returns whether this invariant is checked by {@code SafetySimulation} instead of {@code Simulation}. */
     boolean isOfSafety() {
         return compareTo(S13) >= 0 && this != S15;
     }

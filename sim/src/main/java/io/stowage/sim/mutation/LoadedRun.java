@@ -4,7 +4,10 @@ import io.stowage.sim.simulation.Simulation;
 import io.stowage.sim.simulation.SimulationOptions;
 import java.util.function.BiFunction;
 
-/** A simulation inside a {@link FaultyEngineLoader}; speaks only in types of the JDK with the world outside. */
+/**
+ * Runs a simulation inside a {@link FaultyEngineLoader}. Its interface uses only JDK types, so that it can be called
+ * from another class loader.
+ */
 public final class LoadedRun implements BiFunction<Long, Integer, String> {
     /** Creates a runner. */
     public LoadedRun() {}
@@ -14,7 +17,10 @@ public final class LoadedRun implements BiFunction<Long, Integer, String> {
         return firstViolation(SimulationOptions.of(seed, steps));
     }
 
-    /** A fault may also show as an exception that leaves the engine. */
+    /**
+     * Runs a simulation and returns its first violation, or an empty string. An uncaught exception counts as a
+     * violation, because a fault may show that way.
+     */
     static String firstViolation(final SimulationOptions options) {
         try {
             return Simulation.run(options).violations().stream().findFirst().orElse(FaultyRun.NO_VIOLATION);

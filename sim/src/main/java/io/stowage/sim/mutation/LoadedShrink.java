@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/** A shrinker inside a {@link FaultyEngineLoader}; speaks only in types of the JDK with the world outside. */
+/**
+ * Runs the shrinker inside a {@link FaultyEngineLoader}. Its interface uses only JDK types, so that it can be called
+ * from another class loader.
+ */
 public final class LoadedShrink implements BiFunction<List<Long>, Consumer<String>, List<String>> {
     private static final int ARGUMENTS = 0;
     private static final int VIOLATION = 1;
@@ -26,7 +29,7 @@ public final class LoadedShrink implements BiFunction<List<Long>, Consumer<Strin
         return Shrinker.shrink(options, progress).map(LoadedShrink::write).orElse(List.of());
     }
 
-    /** What {@link #apply} has told; nothing is told of a simulation that breaks no law. */
+    /** Decodes the result of {@link #apply}. An empty list means that the simulation violated no invariant. */
     static Optional<Shrunk> read(final List<String> told) {
         return told.isEmpty()
                 ? Optional.empty()

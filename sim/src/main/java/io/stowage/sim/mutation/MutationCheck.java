@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the simulator against deliberate faults: each must be found within so many seeds.
+ * Tests the simulator by mutation: it must detect each injected fault within a given number of seeds.
  *
- * <p>A seed counts only if the engine without the fault keeps every law with it. Not thread-safe.
+ * <p>A seed counts only if it passes without the fault. Not thread-safe.
  */
 public final class MutationCheck {
     private final int seeds;
@@ -20,10 +20,10 @@ public final class MutationCheck {
     private final Set<Long> cleanOfSafety = new HashSet<>();
 
     /**
-     * Makes a check.
+     * Creates a check.
      *
-     * @param seeds tried for a fault at most, from 1 on.
-     * @throws IllegalArgumentException if one of them is not positive.
+     * @param seeds the maximum number of seeds to try for each fault, starting with seed 1.
+     * @throws IllegalArgumentException if {@code seeds} or {@code steps} is not positive.
      */
     public MutationCheck(final int seeds, final int steps) {
         if (seeds < 1 || steps < 1) {
@@ -34,16 +34,16 @@ public final class MutationCheck {
         this.steps = steps;
     }
 
-    /** All faults there are: those of the engine by law, then those of the world around it. */
+    /** Returns all faults: first those of the engine and the SDK, then those of the simulated clients. */
     public static List<Fault> faults() {
         return Stream.concat(FaultTable.all().stream(), WorldFault.all().stream())
                 .toList();
     }
 
     /**
-     * One fault.
+     * Returns the fault with the given name.
      *
-     * @throws IllegalArgumentException if there is none of this name.
+     * @throws IllegalArgumentException if there is none.
      */
     public static Fault fault(final String name) {
         return faults().stream()
@@ -54,11 +54,12 @@ public final class MutationCheck {
     }
 
     /**
-     * Checks faults, one after the other.
+     * Checks the faults one after another.
      *
-     * @param progress is told each result as it is there.
+     * @param progress receives each result as soon as it is known.
      * @return a result for each fault, in the same order.
-     * @throws IllegalStateException if an edit does not fit the engine any more, or the engine without a fault breaks a law.
+     * @throws IllegalStateException if an edit no longer matches the code, or an invariant is violated without any
+     *     fault.
      */
     public List<MutationResult> run(final List<Fault> faults, final Consumer<MutationResult> progress) {
         final List<MutationResult> results = new ArrayList<>();

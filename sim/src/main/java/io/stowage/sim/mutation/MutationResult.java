@@ -3,16 +3,16 @@ package io.stowage.sim.mutation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of one fault.
+ * The result of running the simulator against one fault.
  *
- * @param fault that was made.
- * @param first finding with all checks; {@code null}: it was not found.
- * @param alone finding with its own law alone, all other checks being left out; {@code null}: it was not found so.
- * @param tried seeds at most.
+ * @param fault the injected fault.
+ * @param first how it was detected with all checks enabled, or {@code null} if it was not.
+ * @param alone how it was detected with only its own invariant enabled, or {@code null} if it was not.
+ * @param tried the maximum number of seeds tried.
  */
 public record MutationResult(
         Fault fault, @Nullable Finding first, @Nullable Finding alone, int tried) {
-    /** Whether the simulator found the fault: false if no seed that was tried shows it. */
+    /** Returns whether any of the seeds tried detected the fault. */
     public boolean found() {
         return first != null;
     }

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Results as a table of text. */
+/** Formats the results of a mutation check as a text table. */
 public final class MutationTable {
     private MutationTable() {}
 
     /**
-     * One line a fault, below a head line, and a line that sums up. {@code found by} says which check reported the fault
-     * first, {@code seeds} how many it took and {@code step} where in the last of them; then the same with the
-     * fault's own law alone.
+     * Returns a table with a header, one line for each fault, and a summary line. {@code found by} is the check that
+     * reported the fault first, {@code seeds} the number of seeds needed, and {@code step} the step within the last
+     * seed. The last two columns give the check and the seeds with only the fault's own invariant enabled.
      */
     public static String of(final List<MutationResult> results) {
         final int width = results.stream()

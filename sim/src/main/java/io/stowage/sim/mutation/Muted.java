@@ -4,17 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks of the simulator that are left out, so that one law alone has to find a fault. Without that, the naive twin, which
- * compares every term, is nearly always the first.
+ * Disables checks of the simulator, so that a single invariant has to detect a fault. Otherwise the comparison with the
+ * reference model, which covers every accounting term, nearly always detects it first.
  *
- * <p>S6, S7 and what the engine itself asserts stay: they are never in the way of another law.
+ * <p>S6, S7 and the engine's own assertions stay enabled, because they never mask another invariant.
  */
 final class Muted {
     private static final String SIMULATION = "io.stowage.sim.simulation.";
 
     private Muted() {}
 
-    /** What to leave out so that a law stands alone. */
+    /** Returns the bytecode edits that disable the checks other than the given invariant's. */
     static List<ClassEdit> allBut(final Law law) {
         final List<ClassEdit> edits = new ArrayList<>();
         edits.add(edit(SIMULATION + "Twin", "compare", Edit.returns(0)));

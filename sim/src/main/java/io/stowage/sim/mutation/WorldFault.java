@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A fault of those around the engine, which the simulation itself can make.
+ * A deliberate bug in a simulated chunk or extent manager. It is a simulation option, and needs no bytecode edit.
  *
- * @param mistake that is made.
+ * @param mistake the protocol error that the client makes.
  */
 record WorldFault(Mistake mistake) implements Fault {
     private static final Map<String, String> SENTENCES = Map.of(
@@ -21,7 +21,7 @@ record WorldFault(Mistake mistake) implements Fault {
             "FORGOTTEN_SEGMENT", "An extent manager that restarts forgets a segment that its table holds.",
             "FORGOTTEN_COMMANDS", "An extent manager that restarts forgets commands that still run on the chunks.");
 
-    /** Every mistake of the simulated world that must be found. */
+    /** Returns a fault for every client mistake that the simulator must detect. */
     static List<Fault> all() {
         return Arrays.stream(Mistake.values())
                 .filter(mistake -> SENTENCES.containsKey(mistake.name()))
@@ -61,7 +61,10 @@ record WorldFault(Mistake mistake) implements Fault {
                 Shrinker.shrink(SimulationOptions.of(seed, steps).with(mistake), progress);
     }
 
-    /** The engine does nothing wrong, so that neither it nor its twin says anything: the laws are alone already. */
+    /**
+     * Same as {@link #open}. The engine is correct and agrees with the reference model, so no check needs to be
+     * disabled.
+     */
     @Override
     public FaultyRun openForItsLawAlone() {
         return open();

@@ -1,9 +1,10 @@
 /**
- * The check of the checks: deliberate faults in the engine and in the simulated world, each of which the simulator must find.
+ * Mutation testing of the simulator: deliberate faults in the engine, the SDK and the simulated clients, each of which
+ * the simulator must detect.
  *
- * <p>No switch stands in the shipped engine. {@link io.stowage.sim.mutation.FaultyEngineLoader} defines engine and simulator
- * anew and edits one method of the engine on the way in. The faults are the lines of the resource {@code faults.txt}.
- * Called by the command line and by tests.
+ * <p>The shipped engine contains no switch for them. {@link io.stowage.sim.mutation.FaultyEngineLoader} loads a second
+ * copy of the engine and the simulator, and edits one method while loading it. The faults are listed in the resource
+ * {@code faults.txt}. Used by the command line and by tests.
  */
 @NullMarked
 package io.stowage.sim.mutation;

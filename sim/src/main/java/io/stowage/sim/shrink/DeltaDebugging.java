@@ -5,18 +5,19 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The ddmin algorithm (Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", IEEE TSE 2002): leaves out
- * ever smaller parts of a list as long as it still fails, until no single item can be left out, or no more tests are allowed.
+ * Minimises a failing list with the ddmin algorithm (Zeller and Hildebrandt, "Simplifying and isolating
+ * failure-inducing input", IEEE TSE 2002). It removes ever smaller parts while the list still fails, until no single
+ * item can be removed or the test budget is spent.
  */
 final class DeltaDebugging {
     private DeltaDebugging() {}
 
     /**
-     * Makes a failing list smaller.
+     * Reduces a failing list.
      *
-     * @param items of which some are needed; must fail.
-     * @param fails whether a list, in the order of the items, fails; false too where no more tests are allowed.
-     * @return a part of the items that fails, in their order.
+     * @param items the list to reduce; it must fail.
+     * @param fails tests whether a subsequence fails; it also returns false once the test budget is spent.
+     * @return a failing subsequence of the items.
      */
     static <T> List<T> reduce(final List<T> items, final Predicate<List<T>> fails) {
         List<T> left = List.copyOf(items);
@@ -35,7 +36,10 @@ final class DeltaDebugging {
         return left;
     }
 
-    /** The list without each part that it can do without, one after the other, from the end: what comes late is needed least. */
+    /**
+     * Tries to remove each block of {@code size} items, and returns the remaining list, which still fails. Starts at
+     * the end, because late items are the least likely to be needed.
+     */
     private static <T> List<T> without(final List<T> items, final int size, final Predicate<List<T>> fails) {
         List<T> left = items;
         for (int to = items.size(); to > 0; to -= size) {

@@ -17,10 +17,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A log that breaks a law as a scenario that fails, and that passes where the law holds.
+ * A scenario made from a log that violates an invariant. It is meant to fail on the faulty engine and pass on a correct
+ * one.
  *
- * @param lines of the scenario.
- * @param note  what a run of it showed.
+ * @param lines the lines of the scenario.
+ * @param note the outcome of a trial run of the scenario.
  */
 record FailingScenario(List<String> lines, String note) {
     private static final JsonMapper JSON = new JsonMapper();
@@ -60,7 +61,7 @@ record FailingScenario(List<String> lines, String note) {
         return "the scenario does not fail by itself: the law is broken only beside the model";
     }
 
-    /** What an engine that keeps the law says after the last line. */
+    /** Returns the scenario lines that assert how a correct engine behaves after the last command. */
     private static List<ObjectNode> expectation(
             final LogCheck.Outcome outcome, final JsonNode reply, final long hashBefore) {
         final JsonNodeFactory json = JsonNodeFactory.instance;
@@ -98,7 +99,9 @@ record FailingScenario(List<String> lines, String note) {
         return space;
     }
 
-    /** The part of a reply that a law can forbid: its result, and of a reservation what was granted. */
+    /**
+     * Returns the parts of a reply that can violate an invariant: its result and, for a reservation, what was granted.
+     */
     private static ObjectNode answer(final JsonNode reply) {
         final ObjectNode answer = JsonNodeFactory.instance.objectNode();
         answer.set("result", reply.get("result"));

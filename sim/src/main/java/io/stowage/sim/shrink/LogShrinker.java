@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A log without the entries that a broken law does not need. */
+/** Removes the entries of a log that are not needed to reproduce an invariant violation. */
 final class LogShrinker {
     private static final long BUDGET_ENTRIES = 3_000_000;
 
@@ -24,7 +24,10 @@ final class LogShrinker {
         outcome = LogCheck.everyEntry(this.log);
     }
 
-    /** The law that the log breaks by itself, beside the naive model alone. */
+    /**
+     * Returns the invariant that the log violates when replayed against the reference model, without the simulated
+     * clients; empty if none.
+     */
     String law() {
         return outcome.law();
     }
@@ -37,7 +40,7 @@ final class LogShrinker {
         return outcome;
     }
 
-    /** The entry that shows the violation comes last, and the first one always stays. */
+    /** Shrinks the log. The first entry is always kept, and the entry that shows the violation becomes the last. */
     void shrink() {
         cut();
         final LogEntry start = log.getFirst();

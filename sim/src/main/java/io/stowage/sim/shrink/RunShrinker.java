@@ -6,8 +6,9 @@ import io.stowage.sim.simulation.SimulationOptions;
 import java.util.function.Consumer;
 
 /**
- * Smaller runs of one seed that break the same law: fewer steps, a smaller fleet, fewer kinds of faults. Another fleet is another
- * history, so that it is luck whether it breaks the law as early; a kind of fault that is switched off changes what comes after.
+ * Searches for smaller runs of one seed that violate the same invariant: fewer steps, fewer clients, fewer kinds of
+ * faults. The search is trial and error, because changing the number of clients or disabling a kind of fault changes
+ * the rest of the run.
  */
 final class RunShrinker {
     private static final int[] CHUNKS = {1, 2, 3, 4, 6, 8};
@@ -52,7 +53,10 @@ final class RunShrinker {
         }
     }
 
-    /** Only a failure that shows after the last step can show after fewer. */
+    /**
+     * Halves the number of steps while the run still fails, and returns whether it got shorter. This helps only if the
+     * failure shows at the end of the run.
+     */
     private boolean tryFewerSteps() {
         boolean improved = false;
         while (run.result().steps() == options.steps()
@@ -103,7 +107,7 @@ final class RunShrinker {
         return true;
     }
 
-    /** What comes after the step that fails is never run. */
+    /** Limits the step count to the failing step, since later steps never run. */
     private void cut() {
         options = options.withSteps(Math.min(options.steps(), run.result().steps()));
     }

@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Finds the shortest run and the shortest scenario that it can for a seed that breaks a law: first smaller runs, then the log of
- * the smallest one without all entries that the law does not need.
+ * Reduces a seed that violates an invariant to a short run and a short scenario. It first searches for smaller runs,
+ * then removes the unneeded entries from the log of the smallest one.
  */
 public final class Shrinker {
     private Shrinker() {}
 
     /**
-     * Shrinks a failure.
+     * Runs a simulation and shrinks its failure.
      *
-     * @param options  of a simulation that breaks a law.
-     * @param progress is told how far it is, in one line; called often.
-     * @return the small failure; empty if the simulation breaks no law.
+     * @param options the options of the failing simulation.
+     * @param progress receives frequent one-line progress messages.
+     * @return the shrunk failure, or empty if the simulation violates no invariant.
      */
     public static Optional<Shrunk> shrink(final SimulationOptions options, final Consumer<String> progress) {
         final RecordedRun run = Simulation.record(options);

@@ -3,12 +3,12 @@ package io.stowage.sim.shrink;
 import java.util.List;
 
 /**
- * A failure made small.
+ * A simulation failure, reduced to a small reproduction.
  *
- * @param arguments of {@code stowage sim} that repeat the smaller run.
- * @param violation of the smaller run, with its step and its law.
- * @param scenario  lines that break the law by themselves, the last one an expectation that a right engine meets; empty: the
- *                  law cannot be shown by a log alone.
- * @param note      what there is to know about the scenario, or why there is none; one sentence.
+ * @param arguments the {@code stowage sim} arguments that repeat the smaller run.
+ * @param violation the smaller run's violation, including its step and invariant.
+ * @param scenario scenario lines that reproduce the violation, ending with an expectation that a correct engine meets;
+ *     empty if a log alone cannot reproduce it.
+ * @param note one sentence on the outcome of the scenario, or on why there is none.
  */
 public record Shrunk(String arguments, String violation, List<String> scenario, String note) {}

@@ -5,11 +5,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The first violation of a simulation, taken apart.
+ * The parsed first violation of a simulation.
  *
- * @param step at which it was found.
- * @param law  that is broken.
- * @param text all that is known, as the simulation told it.
+ * @param step the step at which it was detected.
+ * @param law the ID of the violated invariant.
+ * @param text the simulation's full message.
  */
 record Violation(int step, String law, String text) {
     private static final Pattern TOLD = Pattern.compile("step (\\d+): ([^:]+): .*", Pattern.DOTALL);

@@ -1,9 +1,9 @@
 /**
- * Makes failures small: a seed that breaks a law becomes a shorter run, and its log the few entries that break the law, as a
- * scenario that anybody can run.
+ * Shrinks simulation failures: a seed that violates an invariant is reduced to a shorter run, and its log to the few
+ * entries that cause the violation, written as a runnable scenario.
  *
- * <p>{@link io.stowage.sim.shrink.Shrinker} is the way in. Everything is counted in steps and entries, nothing in seconds: the
- * same failure shrinks to the same scenario anywhere.
+ * <p>Start with {@link io.stowage.sim.shrink.Shrinker}. Budgets are counted in steps and entries, not in seconds, so a
+ * failure shrinks to the same scenario on every machine.
  */
 @NullMarked
 package io.stowage.sim.shrink;

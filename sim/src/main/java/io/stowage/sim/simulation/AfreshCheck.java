@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A state that was started afresh promises nothing before every extent manager that is known has reported, or was removed;
- * and then it does.
+ * Checks that, after losing its state, the engine grants no space until every known extent manager has reported or been
+ * removed, and that it stops replying {@code NOT_READY} from then on.
  */
 final class AfreshCheck {
     private final Set<Integer> known = new TreeSet<>();
@@ -25,7 +25,7 @@ final class AfreshCheck {
         owing.addAll(ems);
     }
 
-    /** The engine answered a command. */
+    /** Checks the engine's reply to a command, and tracks which reports are still missing. */
     void onAnswered(final byte[] frame, final byte[] reply) {
         final int replied = Replied.templateId(reply);
         final boolean grants = replied == ReserveForAllocationReplyDecoder.TEMPLATE_ID

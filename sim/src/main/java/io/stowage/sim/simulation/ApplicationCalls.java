@@ -20,7 +20,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The table and the disks as one process of a keeper sees them: any call may throw or fail, and a disk operation may hang. */
+/**
+ * Injects faults into the calls that one keeper process makes to its extent table and disks. Any call may throw or
+ * fail, and a disk operation may hang.
+ */
 final class ApplicationCalls implements ExtentTable, TieredDisks {
     /** Longer than the keeper takes to retry a call of the table. */
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(2);
@@ -45,7 +48,7 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
         }
     }
 
-    /** What a database library might throw. */
+    /** The injected unchecked exception, such as a database library might throw. */
     static final class InjectedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -54,7 +57,7 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
         }
     }
 
-    /** The unanswered calls, by extent. */
+    /** The copies in progress, by extent ID. */
     final Map<Long, Copy> copies = new TreeMap<>();
 
     final Map<Long, Conversion> conversions = new TreeMap<>();
@@ -76,7 +79,10 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
         this.keeper = keeper;
     }
 
-    /** Not before the keeper has started: an exception from its constructor ends the process. */
+    /**
+     * Enables random faults. Call this only after the keeper has started, because an exception in its constructor ends
+     * the process.
+     */
     void enableFaults() {
         isFaulty = true;
     }
@@ -96,12 +102,15 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
         return alwaysFailing;
     }
 
-    /** Whether that call has failed so often, over so long a time. */
+    /**
+     * Returns whether calls have thrown at least {@code times} times, over at least {@code durationNs}, since
+     * {@link #failAlways} was last called.
+     */
     boolean keepsFailing(final int times, final long durationNs) {
         return failures >= times && failedAtNs - firstFailureNs >= durationNs;
     }
 
-    /** Whether the keeper may not know yet if a save that threw was stored. */
+    /** Returns whether a call failed so recently that the keeper may not yet know if a save that threw was stored. */
     boolean mayBeInDoubt() {
         return hasFailedSince(world.nowNs() - RETRY_NS);
     }
@@ -194,7 +203,7 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
         }
     }
 
-    /** An operation hangs or fails either before it takes effect, or after. */
+    /** Starts a disk operation, which may be made to hang or fail either before or after it takes effect. */
     private <T> CompletableFuture<T> start(final Call call, final Supplier<CompletableFuture<T>> operation) {
         mayThrow(call);
         if (strikes("application call failed", call)) {

@@ -1,9 +1,10 @@
 package io.stowage.sim.simulation;
 
 /**
- * What an item of a request asks for.
+ * The kind of space that one item of a request asks for.
  *
- * @param spaceClass of its segments.
- * @param width      segments that its extent has with these; 0: temporary replicas, which widen no extent.
+ * @param spaceClass the space class of its segments.
+ * @param width the extent's number of segments, including the requested ones; 0 for temporary replicas, which do not
+ *     widen an extent.
  */
 record Asked(int spaceClass, int width) {}

@@ -14,7 +14,10 @@ import io.stowage.codecs.Tier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A place for a disk in a machine, with the daemon that serves it at one port: the real chunk protocol, driven as the SDK's client does it. */
+/**
+ * A simulated drive bay, with the storage daemon that serves its disk on one port. The daemon runs the real chunk
+ * protocol, driven in the same way as by the SDK's client.
+ */
 final class Bay implements ChunkListener {
     private static final long NS_PER_MS = 1_000_000;
     private static final long CAPACITY_BYTES = 1L << 40;
@@ -61,12 +64,15 @@ final class Bay implements ChunkListener {
         return drive;
     }
 
-    /** Whether its daemon answers reads and writes: from its first registration on, whatever the server says later. */
+    /**
+     * Returns whether the daemon serves reads and writes. It does so from its first registration until it stops,
+     * regardless of its state on the server.
+     */
     boolean isServing() {
         return isServing;
     }
 
-    /** Whether its disk was turned away as that of a removed chunk. */
+    /** Returns whether the server rejected the disk because its chunk was removed. */
     boolean isRemoved() {
         return isRemoved;
     }
@@ -79,7 +85,7 @@ final class Bay implements ChunkListener {
         return connection != null && connection.sessionId == session.sessionId;
     }
 
-    /** Puts another disk in, or none, and hands out the one that was there. */
+    /** Stops the daemon, inserts another disk (null for none), and returns the previous one. */
     @Nullable
     Drive exchange(final @Nullable Drive another) {
         final Drive pulled = drive;
@@ -94,14 +100,14 @@ final class Bay implements ChunkListener {
         ip = newIp;
     }
 
-    /** The daemon ends, and is started again after a while. What it has sent may still arrive. */
+    /** Stops the daemon, which restarts after a random delay. Frames that it has sent may still arrive. */
     void stop() {
         disconnect(world.between(0, world.chance(200) ? 8_000 : 1_000));
         protocol = null;
         isServing = false;
     }
 
-    /** The session is lost, and the next one opens after a while. */
+    /** Drops the session, and reconnects after {@code afterMs}. */
     void disconnect(final long afterMs) {
         if (connection != null && protocol != null) {
             network.cut(connection);
@@ -152,7 +158,7 @@ final class Bay implements ChunkListener {
     }
 
     private ChunkProtocol start(final Drive disk) {
-        // What a dead daemon sent does not overtake the next one at its address.
+        // Frames of a dead daemon must not overtake those of its successor at the same address.
         network.connections().stream().filter(old -> old.owner == address()).forEach(network::forget);
         final ChunkProtocol started = new ChunkProtocol(
                 SETTINGS,
@@ -168,7 +174,7 @@ final class Bay implements ChunkListener {
         return started;
     }
 
-    /** The clock of its machine; no two of these agree. */
+    /** Returns an incarnation number from the machine's clock. Each machine has a different clock skew. */
     private long incarnation() {
         return world.timestampMs() + machine * 1_009L;
     }

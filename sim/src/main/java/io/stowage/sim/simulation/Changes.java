@@ -4,7 +4,10 @@ import io.stowage.client.frame.OfferCode;
 import io.stowage.client.space.ExtentProtocol;
 import java.util.List;
 
-/** What becomes of the segments of a table, told to the protocol at once: dropped, made thin, copied. */
+/**
+ * Changes the segments in a simulated extent table (deleting them, making them thin, ending copies), and immediately
+ * passes each change to the SDK's protocol.
+ */
 final class Changes {
     private final World world;
     private final ExtentTable table;
@@ -16,7 +19,10 @@ final class Changes {
         this.protocol = protocol;
     }
 
-    /** A segment goes: given back while it is as it was reserved, else removed; a copy that runs is broken off. */
+    /**
+     * Deletes a segment. Aborts the copy if it is the destination of one, releases the reservation if it is unchanged
+     * since the grant, and otherwise reports it as removed.
+     */
     void drop(final Segment segment, final long nowNs) {
         if (segment.isRx()) {
             breakOff(segment, nowNs);
@@ -25,7 +31,7 @@ final class Changes {
         }
     }
 
-    /** A THICK segment becomes THIN. */
+    /** Converts a thick segment to thin, unless it is the destination of a running copy. */
     void makeThin(final Segment segment) {
         if (segment.isRx() || segment.isThin()) {
             return;
@@ -36,7 +42,7 @@ final class Changes {
         world.seen.add("segment made thin");
     }
 
-    /** Some of the copies that run end. */
+    /** Ends each running copy with a probability of {@code perMille} in 1,000. */
     void endCopies(final int perMille, final long nowNs) {
         for (final Segment segment : List.copyOf(table.segments())) {
             if (segment.isRx() && world.chance(perMille)) {
@@ -59,7 +65,7 @@ final class Changes {
         remove(source);
     }
 
-    /** A copy failed, or was never begun. */
+    /** Aborts a copy, either by releasing its unused reservation or by reporting that it failed. */
     private void breakOff(final Segment destination, final long nowNs) {
         if (destination.usedBytes() == 0 && world.chance(500)) {
             final int[] chunks = {destination.chunk};
@@ -77,7 +83,10 @@ final class Changes {
         world.seen.add("reposition failed");
     }
 
-    /** Whether nothing more is to be done: it was given back, or cannot be now. */
+    /**
+     * Tries to release a segment's reservation. Returns false only if its space version has ended, so that it must be
+     * reported as removed; a release that cannot be sent now leaves the segment in place.
+     */
     private boolean giveBack(final Segment segment, final long nowNs) {
         final int[] chunks = {segment.chunk};
         final long code = protocol.free(segment.version(), segment.spaceClass(), segment.bytes, chunks, 0, 1, nowNs);

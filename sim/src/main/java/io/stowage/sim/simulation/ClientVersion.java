@@ -10,15 +10,18 @@ import java.util.Collection;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** What the server learns about the data of an extent manager. An older client is a keeper without policies whose frames are filtered. */
+/**
+ * The generation of a simulated extent manager, which determines what it reports about the redundancy of its data. An
+ * older client is simulated by a keeper without policies whose outgoing frames are filtered.
+ */
 enum ClientVersion {
-    /** Spread reports. */
+    /** Sends spread reports. */
     CURRENT,
-    /** The number of stale segments in each heartbeat. */
+    /** Reports the number of stale segments in each heartbeat. */
     STALE_COUNTS,
-    /** Only whether there are stale segments. */
+    /** Reports only whether there are stale segments. */
     RECOVER_FLAG,
-    /** Only the rebuilds that it has queued. It takes no part in balance. */
+    /** Reports only its queued rebuilds, and takes no part in balance. */
     OLDEST;
 
     static ClientVersion any(final World world) {

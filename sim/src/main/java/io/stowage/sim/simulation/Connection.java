@@ -3,9 +3,12 @@ package io.stowage.sim.simulation;
 import io.stowage.codecs.Role;
 import java.util.ArrayDeque;
 
-/** One session: two streams that keep their order, and may be cut. */
+/**
+ * A simulated session between a client and the server: one ordered queue of frames in each direction. It can be dropped
+ * at any time.
+ */
 final class Connection {
-    /** A frame on its way, and when it arrives. */
+    /** A frame in flight, with its arrival time. */
     static final class Packet {
         private final long dueNs;
         private final byte[] frame;
@@ -43,12 +46,12 @@ final class Connection {
         lastSent = frame;
     }
 
-    /** The newest frame of the client; empty: none. */
+    /** Returns the last frame that the client sent, or an empty array. */
     byte[] lastSent() {
         return lastSent;
     }
 
-    /** The client has given it up; what it sent may still arrive. */
+    /** Returns whether the client has dropped the session. Frames that it sent earlier may still arrive. */
     boolean isCut() {
         return cut;
     }
@@ -58,7 +61,7 @@ final class Connection {
         toClient.clear();
     }
 
-    /** The server has noticed: nothing of it is taken any more. */
+    /** Returns whether the server has closed the session and accepts no more frames from it. */
     boolean isClosed() {
         return closed;
     }

@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** S24: a conversion that is not urgent never lowers the spread, and yields to repair. Also the part of S17 that says that extents follow their policies. */
+/**
+ * Checks S24: a conversion that is not urgent never lowers the spread, and yields to repair. Also checks the part of
+ * S17 that requires extents to follow their policies.
+ */
 final class ConversionLaw {
     /** The time that a keeper gets to learn of a change and act on it. */
     private static final long NOTICE_NS = TimeUnit.SECONDS.toNanos(2);
@@ -34,7 +37,7 @@ final class ConversionLaw {
     private final TierLaw tiers;
     private final Set<Conversion> started = new HashSet<>();
 
-    /** The steps for which the keeper has known that a chunk of a conversion is lost. */
+    /** For each conversion, the number of steps for which the keeper has known that one of its chunks is lost. */
     private final Map<Conversion, Integer> overdue = new HashMap<>();
 
     ConversionLaw(
@@ -50,7 +53,7 @@ final class ConversionLaw {
         this.tiers = tiers;
     }
 
-    /** After each step. */
+    /** Checks the running conversions and the latest changes to extents. Called after each step. */
     void check() {
         for (final ExtentApplication em : ems) {
             for (final Conversion conversion : em.calls().conversions.values()) {
@@ -82,7 +85,7 @@ final class ConversionLaw {
                 .map(chunk -> new Segment(chunk.id(), false))
                 .toList();
         final ExtentRecord after = ExtentRecord.of(new Extent(before.id(), target, 0, segments), null, oracle, 0);
-        // A kind or a tier that allows no better spread is the policy's choice.
+        // A lower spread is no violation if the kind or tier that the policy demands allows no better one.
         for (final SpaceRow row : FreeChunks.rows(target, fleet.queries.space(), oracle)) {
             for (int level = FleetOracle.NODE; level < FleetOracle.LEVELS.size(); level++) {
                 if (oracle.survives(after, level) < oracle.survives(before, level)

@@ -6,7 +6,7 @@ import io.stowage.sim.simulation.ExtentApplication.Change;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** S18: no acknowledged write is lost, and in the end the tables, the disks and the server agree. */
+/** Checks S18: no acknowledged write is lost, and the extent tables, the disks and the server eventually agree. */
 final class DataLaw {
     private static final int STEPS_PER_CHECK = 10;
 
@@ -19,7 +19,10 @@ final class DataLaw {
         this.ems = ems;
     }
 
-    /** After each step. */
+    /**
+     * Checks that extents have enough good segments to be read. Called after each step; unchanged extents are checked
+     * only every {@code STEPS_PER_CHECK} steps.
+     */
     void check() {
         steps++;
         for (final ExtentApplication em : ems) {
@@ -49,7 +52,7 @@ final class DataLaw {
                 : after.stale() < before.stale() ? "stale segment rebuilt" : "segment relocated";
     }
 
-    /** Where the disks or the server still differ from the tables; null if they do not. */
+    /** Describes a difference between the extent tables and the disks or the server, or returns null if they agree. */
     @Nullable
     String disagreement(final List<SpaceRow> space) {
         for (final ExtentApplication em : ems) {

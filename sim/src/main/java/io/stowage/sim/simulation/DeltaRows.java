@@ -11,9 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
-/** The changes between two reports, of all three commands that carry them, row by row. */
+/**
+ * Decodes the three commands that correct a space report ({@code SpaceDelta}, {@code UpdateProvision} and
+ * {@code RemoveExtents}) into uniform rows.
+ */
 final class DeltaRows {
-    /** One signed change. */
+    /** A signed change to one row of an extent manager's space totals. */
     record Row(int em, RowKey key, Amount change) {}
 
     private DeltaRows() {}
@@ -38,7 +41,7 @@ final class DeltaRows {
         return rows;
     }
 
-    /** Out of thick, into thin. */
+    /** Returns two rows for each converted amount: one subtracts it from thick space, and one adds it to thin space. */
     private static List<Row> of(final UpdateProvisionDecoder update) {
         final int em = (int) update.header().sender();
         final List<Row> rows = new ArrayList<>();

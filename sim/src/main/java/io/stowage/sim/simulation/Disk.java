@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The media of one chunk: capacities, and the segments that extent managers put there. */
+/**
+ * The simulated storage of one chunk: the capacity of each tier, and the segments that extent managers have stored
+ * there.
+ */
 final class Disk {
     private static final long THIN_BLOCK_BYTES = 256 << 10;
 
@@ -47,12 +50,12 @@ final class Disk {
         failedBytes.put(tier, Math.min(bytes, totalBytes(tier)));
     }
 
-    /** Whether keepalives tell of a tier. */
+    /** Returns whether the chunk reports this tier in its keepalives. */
     boolean offers(final Tier tier) {
         return totalBytes(tier) > 0 && !withdrawn.contains(tier);
     }
 
-    /** The daemon stops offering a tier, or offers it again; what is there stays. */
+    /** Stops or resumes offering a tier. The segments in it remain. */
     void withdraw(final Tier tier, final boolean isSo) {
         if (isSo) {
             withdrawn.add(tier);
@@ -61,7 +64,7 @@ final class Disk {
         }
     }
 
-    /** Another disk is put in. */
+    /** Adds capacity to a tier, as if a disk had been added. */
     void grow(final Tier tier, final long bytes) {
         totalBytes.merge(tier, bytes, Long::sum);
     }
@@ -95,7 +98,7 @@ final class Disk {
         }
     }
 
-    /** Writes to some thin segment, as far as the medium has room. */
+    /** Writes a random amount to a random thin segment, limited by the tier's free space. */
     void write(final World world) {
         final List<Segment> thin = new ArrayList<>();
         for (final Segment segment : segments) {
@@ -111,7 +114,10 @@ final class Disk {
         }
     }
 
-    /** Writes to a thin segment until it holds so much; false if there is no room. */
+    /**
+     * Writes to a thin segment until it holds {@code bytes}. Returns false, and writes nothing, if the tier lacks the
+     * space.
+     */
     boolean fill(final Segment segment, final long bytes) {
         final long wanted = Math.ceilDiv(bytes, THIN_BLOCK_BYTES) * THIN_BLOCK_BYTES - segment.usedBytes();
         if (wanted > roomFor(SpaceClass.tier(segment.spaceClass()))) {

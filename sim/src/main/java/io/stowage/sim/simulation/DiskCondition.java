@@ -3,16 +3,16 @@ package io.stowage.sim.simulation;
 import io.stowage.client.chunk.ChunkMeasurement;
 import java.util.Locale;
 
-/** How well a simulated disk is, and what its daemon measures of that. */
+/** The health of a simulated disk, which determines the latency and SMART data that its daemon reports. */
 enum DiskCondition {
     SOUND,
     SLOW,
-    /** Its rated endurance is used, which it reports as degraded reliability. */
+    /** The disk has used up its rated endurance, and reports degraded reliability. */
     WORN,
-    /** Its spare is used up. */
+    /** The disk's spare blocks are used up. */
     FAILING,
     UNREADABLE,
-    /** Neither its latency nor SMART can be read. */
+    /** Neither the disk's latency nor its SMART data can be read. */
     UNMEASURED;
 
     static final int SOUND_MICROS = 500;
@@ -20,7 +20,7 @@ enum DiskCondition {
     private static final int SLOW_FACTOR = 64;
     private static final int KELVIN = 310;
 
-    /** The name under which the change to it is counted. */
+    /** Returns the fault name under which a change to this condition is counted. */
     String fault() {
         return "disk " + name().toLowerCase(Locale.ROOT);
     }

@@ -15,14 +15,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * S15: health scores follow the evidence. It reads the keepalives that the engine took, and bounds each score from above and below at the end of each period.
- * The exact waits and the budget are tested in the engine.
+ * Checks S15: disk health scores follow from the reported measurements. It reads the keepalives that the engine
+ * accepted, and checks each score against an upper and a lower bound at the end of each period. The engine's own tests
+ * cover the exact delays and the budget that limits how many scores may be lowered.
  */
 final class DiskHealthLaw {
     private static final long PERIOD_MS = 10_000;
     private static final int BAD_PERIODS = 3;
 
-    /** A latency is taken once a period, and so may count one later. */
+    /** Latency is sampled once per period, so a slow disk may be detected one period later. */
     private static final int SLOW_PERIODS = BAD_PERIODS + 1;
 
     private static final int LEAST_PEERS = 3;
@@ -36,7 +37,7 @@ final class DiskHealthLaw {
         private final Set<DiskCondition> ever = EnumSet.noneOf(DiskCondition.class);
         private DiskCondition condition = DiskCondition.UNMEASURED;
 
-        /** Whether the last measurement that was judged showed the ailment for which the score is below that of a worn disk. */
+        /** Whether the last evaluated measurement showed a defect that requires a score below that of a worn disk. */
         private boolean isConfirmed;
 
         private int periods;
@@ -48,7 +49,7 @@ final class DiskHealthLaw {
         this.seen = seen;
     }
 
-    /** The engine applied a command and answered it. */
+    /** Records the disk's condition if the command is a keepalive that the engine accepted. */
     void onAnswered(final byte[] frame, final byte[] reply) {
         if (Replied.templateId(reply) == KeepAliveReplyDecoder.TEMPLATE_ID) {
             final KeepAliveDecoder keepAlive =
@@ -65,12 +66,12 @@ final class DiskHealthLaw {
         }
     }
 
-    /** The server paused, or its clock was set: that ends no period. */
+    /** Skips the time of a server pause or clock step, which must not end a period. */
     void onPause(final long pausedMs) {
         lastTickMs += lastTickMs == 0 ? 0 : pausedMs;
     }
 
-    /** The engine applied an entry of the host. */
+    /** Handles a log entry written by the server itself. If it is a tick that ends a period, checks all scores. */
     void onHostEntry(
             final byte[] frame, final long timestampMs, final Supplier<Map<Integer, EngineView.ChunkRow>> view) {
         if (Replied.templateId(frame) != TickDecoder.TEMPLATE_ID) {
@@ -87,7 +88,10 @@ final class DiskHealthLaw {
         }
     }
 
-    /** Whether enough disks have been fast for a whole period to outweigh those that may count as slow. */
+    /**
+     * Returns whether slow disks must count as outliers: enough disks have been fast for a whole period to outweigh
+     * those that may be slow.
+     */
     private boolean areSlowOutliers(final Map<Integer, EngineView.ChunkRow> chunks) {
         int fast = 0;
         int slow = 0;

@@ -10,8 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * S12: no segment is looked for on the wrong disk. Segments are placed on ids, and read at the address that the engine tells. So an id belongs to one disk for
- * good, whatever becomes of the server's state, and no other disk serves where the engine says that this id is alive.
+ * Checks S12: no client is sent to the wrong disk for a segment. Segments are placed by chunk ID, and read at the
+ * address that the engine reports for that ID. An ID must therefore belong to one disk for ever, even if the server's
+ * state is lost or restored, and no other disk may serve the address of a live chunk.
  */
 final class DiskLaw {
     private static final String LAW = "S12";
@@ -19,7 +20,10 @@ final class DiskLaw {
     private final Map<Integer, Integer> serials = new HashMap<>();
     private final Set<Integer> removed = new HashSet<>();
 
-    /** A daemon was told which chunk its disk is. */
+    /**
+     * Checks a chunk ID assigned to the bay's disk: it must not belong to another disk, and may replace the disk's
+     * previous ID only if that chunk was removed.
+     */
     void onGiven(final Bay bay, final int chunk) {
         final Drive drive = Objects.requireNonNull(bay.drive());
         final int owner = serials.computeIfAbsent(chunk, absent -> drive.serial);
@@ -33,19 +37,22 @@ final class DiskLaw {
         }
     }
 
-    /** An operator has removed a chunk. */
+    /** Records that an operator has removed a chunk. */
     void onRemoved(final int chunk) {
         removed.add(chunk);
     }
 
-    /** A daemon was told that its chunk was removed. */
+    /** Checks that a chunk that the server rejected as removed really was removed. */
     void onTurnedAway(final int chunk) {
         if (!removed.contains(chunk)) {
             throw new InvariantBroken(LAW, "chunk " + chunk + " is taken for removed, and nobody has removed it");
         }
     }
 
-    /** A keepalive was taken. Only this tells a disk from its clone. */
+    /**
+     * Checks that an accepted keepalive came from the chunk's registered address. Only this check distinguishes a disk
+     * from its clone.
+     */
     void onKeptAlive(final Bay bay, final EngineView.PlaceRow place) {
         if (!bay.isAt(place)) {
             throw new InvariantBroken(
@@ -53,7 +60,7 @@ final class DiskLaw {
         }
     }
 
-    /** Whoever reads a live chunk at its address finds the disk that has its segments, or none. */
+    /** Checks that the address of each live chunk is served by the disk that holds its segments, or by no disk. */
     void check(final List<EngineView.PlaceRow> places, final List<Bay> bays) {
         for (final EngineView.PlaceRow place : places) {
             if (place.isAlive() && place.port() == 0) {
@@ -75,7 +82,7 @@ final class DiskLaw {
         }
     }
 
-    /** Removed is removed, as far as the state can know. */
+    /** Checks that the engine lists none of the chunks whose removal its current state has recorded. */
     void checkGone(final List<EngineView.PlaceRow> places, final Set<Integer> gone) {
         for (final EngineView.PlaceRow place : places) {
             if (gone.contains(place.chunk())) {
@@ -84,7 +91,10 @@ final class DiskLaw {
         }
     }
 
-    /** What is still wrong after faults have ended; null once every disk is healthy under its id at its address, and nothing else is. */
+    /**
+     * Describes what has not yet recovered after the faults ended. Returns null once every disk is healthy under its
+     * own ID and address, and no other chunk is healthy.
+     */
     @Nullable
     String unhealed(final List<EngineView.PlaceRow> places, final List<Bay> bays) {
         final List<EngineView.PlaceRow> healthy = places.stream()

@@ -1,12 +1,12 @@
 package io.stowage.sim.simulation;
 
-/** Something that a {@link DiskSimulation} does wrong on purpose, to show that its law can fail. */
+/** A deliberate error in a {@link DiskSimulation}, to show that its invariant can fail. */
 enum DiskMistake {
     NONE,
-    /** The engine decides by the second level of the rules, which knows chunks by their addresses. */
+    /** The engine runs at feature level 2, which identifies chunks by their addresses. */
     OLD_RULES,
-    /** A server starts on an older copy, and does not tell the engine. */
+    /** The server starts from an older backup without notifying the engine. */
     COPY_UNNOTICED,
-    /** Daemons do not say that they keep their ids. */
+    /** Daemons register without declaring that they store their chunk IDs. */
     ID_NOT_CLAIMED
 }

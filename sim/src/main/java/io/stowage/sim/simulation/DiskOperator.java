@@ -12,7 +12,10 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.agrona.ExpandableArrayBuffer;
 
-/** The operator of a {@link DiskSimulation}, and its one extent manager: both speak straight to the server. */
+/**
+ * Acts as the operator and the only extent manager of a {@link DiskSimulation}. Its commands go directly to the server,
+ * bypassing the simulated network.
+ */
 final class DiskOperator {
     static final int EM = 1;
     static final long SESSION_TIMEOUT_MS = 2_000;
@@ -38,13 +41,13 @@ final class DiskOperator {
         return placed;
     }
 
-    /** Settings that make much happen in little time. */
+    /** Sets short timeouts, so that chunks change state often in a short run. */
     void configure() {
         give("setConfig", "'key':'CHUNK_SESSION_TIMEOUT_MS','value':" + SESSION_TIMEOUT_MS);
         give("setConfig", "'key':'RECOVER_DELAY_MS','value':5000");
     }
 
-    /** Something is done to one of the chunks that the engine lists. */
+    /** Applies a random action to a random chunk: maintenance, isolation, removal, or placing a segment. */
     void act() {
         final List<EngineView.PlaceRow> places = server.places();
         if (places.isEmpty()) {
@@ -64,7 +67,7 @@ final class DiskOperator {
         }
     }
 
-    /** Makes an address known before a disk is there, or lets a removed one come back. */
+    /** Registers the bay's address manually, which announces it before a disk is there or readmits a removed disk. */
     void register(final Bay bay) {
         final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
         final RegisterChunkEncoder chunk =
@@ -80,7 +83,7 @@ final class DiskOperator {
         }
     }
 
-    /** Its segments go elsewhere, and nobody stops its daemon. */
+    /** Drains and removes a chunk without stopping its daemon. */
     private void remove(final EngineView.PlaceRow place) {
         give("removeChunk", "'chunk':" + place.chunk());
         segments.remove(place.chunk());
@@ -92,7 +95,7 @@ final class DiskOperator {
         }
     }
 
-    /** So that chunks which move hold space, and the engine's sums have something to follow. */
+    /** Sends a space report, so that chunks that change address hold space and the engine's totals are exercised. */
     private void report() {
         final StringJoiner rows = new StringJoiner(",");
         for (final EngineView.PlaceRow place : server.places()) {

@@ -4,26 +4,34 @@ import io.stowage.codecs.KeepAliveDecoder;
 import java.util.List;
 
 /**
- * One history of disks and addresses: disks are replaced, swapped, moved and cloned, machines renumbered, and the server's state is put back from older copies or
- * lost. After every step no segment would be looked for on the wrong disk (S12); in the end every disk is healthy under its id.
+ * Simulates one random history that tests chunk identity. Disks are replaced, swapped, moved and cloned, machines
+ * change address, and the server's state is lost or restored from older backups. After every step, no client may be
+ * sent to the wrong disk (S12); at the end, every disk must be healthy under its own ID.
  *
- * <p>It stands beside {@link Simulation}, whose twin of the space accounting cannot go back in time.
+ * <p>This is separate from {@link Simulation}, whose reference model of the space accounting cannot be rolled back to a
+ * backup.
  */
 public final class DiskSimulation implements AutoCloseable {
-    /** Steps of a history, unless told otherwise: a minute of virtual time. */
+    /** The default number of steps: about a minute of virtual time. */
     public static final int STEPS = 400;
 
-    /** Most steps, and with {@link #CHUNKS_MAX} most disks: every chunk that ever was must fit the engine's small tables. */
+    /**
+     * The maximum number of steps. With {@link #CHUNKS_MAX}, it ensures that all chunks ever registered fit into the
+     * engine's small tables.
+     */
     public static final int STEPS_MAX = 2_000;
 
-    /** Most disks at the start. */
+    /** The maximum number of disks at the start. */
     public static final int CHUNKS_MAX = 40;
 
     private static final int VERIFY_INTERVAL = 5;
     private static final int HEAL_STEPS = 400;
     private static final long HEAL_STEP_MS = 200;
 
-    /** Longer than frames are delayed, and than what is gone still counts as healthy. */
+    /**
+     * How long the recovered state must last: longer than any frame delay, and longer than a dead chunk still counts as
+     * healthy.
+     */
     private static final long STAYS_HEALED_MS = 3 * DiskOperator.SESSION_TIMEOUT_MS;
 
     private final World world;
@@ -44,8 +52,8 @@ public final class DiskSimulation implements AutoCloseable {
     /**
      * Runs one history.
      *
-     * @param options of which the seed, the steps, the chunks and the faults that are left out count.
-     * @return what came of it; a broken law is a violation in it, not an exception.
+     * @param options only the seed, steps, chunks and disabled faults are used.
+     * @return the result; a violated invariant is listed there, not thrown.
      */
     public static SimulationResult run(final SimulationOptions options) {
         return run(options, DiskMistake.NONE);

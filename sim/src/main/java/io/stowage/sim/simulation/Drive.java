@@ -1,11 +1,11 @@
 package io.stowage.sim.simulation;
 
-/** A disk as a thing that can be pulled, carried and copied. */
+/** A physical disk, which can be pulled, moved to another bay or cloned. */
 final class Drive {
-    /** Tells disks apart, whatever is written on them; a clone has that of its original. */
+    /** Identifies the disk regardless of its contents. A clone has the serial number of its original. */
     final int serial;
 
-    /** The chunk id that is written on it; 0: none. */
+    /** The chunk ID stored on the disk, or 0 for none. */
     int id;
 
     Drive(final int serial) {

@@ -15,7 +15,10 @@ import io.stowage.codecs.SetLicenceDecoder;
 import io.stowage.codecs.SetMemberListDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Counts what an operator's commands did, once the engine took them, and lets fences go with those who are gone. */
+/**
+ * Counts the operator commands that the engine accepted as injected faults, and clears the fencing state of removed
+ * chunks and extent managers.
+ */
 final class Effects {
     static final String CHUNK_REMOVED = "chunk removed";
     static final String CHUNK_EVACUATED = "chunk removal begun";

@@ -38,9 +38,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** What the engine itself says, asked by its own queries: space by term, chunks, configuration. */
+/** Reads the engine's state (space accounting, chunks, configuration) through its ordinary queries. */
 final class EngineView {
-    /** One row of the space view. */
+    /** The space accounting of one tier of a chunk. */
     record SpaceRow(int chunk, Tier tier, long capacity, long allocated, Terms normal, Terms prioritized) {
         Terms of(final Priority priority) {
             return priority == Priority.NORMAL ? normal : prioritized;
@@ -54,14 +54,14 @@ final class EngineView {
         }
     }
 
-    /** Where the engine says that a chunk is, and whether it says that it is alive there. */
+    /** A chunk's address and health, according to the engine. */
     record PlaceRow(int chunk, int node, String ip, int port, Health health) {
         boolean isAlive() {
             return health == Health.HEALTHY || health == Health.WARNING;
         }
     }
 
-    /** A tier of a pool: what new data may still take, and what it leaves. */
+    /** For one tier of a pool, the space available to new data and the rebuild headroom that is kept free. */
     record HeadroomRow(
             int pool,
             Tier tier,
@@ -85,12 +85,15 @@ final class EngineView {
         this.query = query;
     }
 
-    /** All chunks. */
+    /** Returns the space rows of all chunks. */
     List<SpaceRow> space() {
         return space(0);
     }
 
-    /** One chunk, a row for each tier that it offers or has space counted on, none if it is unknown; 0: all chunks. */
+    /**
+     * Returns a row for each tier that the chunk offers or has space counted in; none if the chunk is unknown. Chunk 0
+     * selects all chunks.
+     */
     List<SpaceRow> space(final int chunk) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final SpaceQueryEncoder encoder = Blank.message(new SpaceQueryEncoder(), buffer, messageHeader);
@@ -133,7 +136,7 @@ final class EngineView {
         return List.copyOf(rows);
     }
 
-    /** The same, by chunk. */
+    /** Returns the space rows of all chunks, grouped by chunk ID. */
     Map<Integer, List<SpaceRow>> spaceByChunk() {
         final Map<Integer, List<SpaceRow>> rows = new TreeMap<>();
         space().forEach(row ->
@@ -141,7 +144,10 @@ final class EngineView {
         return rows;
     }
 
-    /** The row of a tier among the rows of a chunk; null: neither offered nor counted on. */
+    /**
+     * Returns the tier's row among a chunk's rows, or null if the chunk neither offers the tier nor has space counted
+     * in it.
+     */
     static @Nullable SpaceRow of(final List<SpaceRow> rows, final Tier tier) {
         for (final SpaceRow row : rows) {
             if (row.tier() == tier) {
@@ -151,7 +157,7 @@ final class EngineView {
         return null;
     }
 
-    /** The terms of a tier and priority among the rows of a chunk. */
+    /** Returns the accounting terms for a tier and priority from a chunk's rows; all zero if the tier has no row. */
     static Terms of(final List<SpaceRow> rows, final Tier tier, final Priority priority) {
         final SpaceRow row = of(rows, tier);
         return row == null ? NOTHING : row.of(priority);
@@ -177,7 +183,7 @@ final class EngineView {
         return places;
     }
 
-    /** The health scores that are not whole, or would not be without the budget. */
+    /** Returns the disk health scores that are lowered, or would be if the engine's budget allowed it, by chunk ID. */
     private Map<Integer, Integer> scores() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final DisksQueryEncoder encoder = Blank.message(new DisksQueryEncoder(), buffer, messageHeader);
@@ -208,7 +214,7 @@ final class EngineView {
         return chunks;
     }
 
-    /** What new data may still take, if the licence allows it. */
+    /** Returns the space available to new data in each pool and tier, ignoring the licence. */
     List<HeadroomRow> headroom() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final HeadroomQueryEncoder encoder = Blank.message(new HeadroomQueryEncoder(), buffer, messageHeader);
@@ -234,7 +240,7 @@ final class EngineView {
         return rows;
     }
 
-    /** Names of the zones, by their ids. */
+    /** Returns the zone names by zone ID. */
     Map<Integer, String> zones() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final TopologyQueryEncoder encoder = Blank.message(new TopologyQueryEncoder(), buffer, messageHeader);

@@ -16,17 +16,23 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The slots of a silent extent manager come back after its session time and the deadline of a copy (S4): not before, and not much later. Two naive clocks bound the
- * engine's: one counts all time that passes, the other only that between ticks without a pause.
+ * Checks that the slots of an unresponsive extent manager are freed after the session timeout plus the copy deadline,
+ * not earlier and not much later (S4). Two simple clocks bound the engine's: one counts all elapsed time, the other
+ * only the time between ticks without a pause.
  */
 final class ExpiryCheck {
     private static final int FIRST_OF_EXTENT_MANAGERS = 50;
     private static final int LAST_OF_EXTENT_MANAGERS = 79;
 
-    /** All time since a connect or heartbeat was taken. */
+    /**
+     * Upper bound on each extent manager's unresponsive time: all time since its last accepted connect or heartbeat.
+     */
     private final Map<Integer, Long> mostSilentMs = new HashMap<>();
 
-    /** Time without pauses since the first tick after any command. */
+    /**
+     * Lower bound on each extent manager's unresponsive time: the time since the first tick after its last command,
+     * excluding pauses.
+     */
     private final Map<Integer, Long> leastSilentMs = new HashMap<>();
 
     private Set<Integer> holders = Set.of();
@@ -37,7 +43,7 @@ final class ExpiryCheck {
         holders = isTick(frame) ? holders(engine) : Set.of();
     }
 
-    /** Gives the extent managers whose slots this entry took back. */
+    /** Checks an applied log entry, and returns the extent managers whose slots it expired. */
     Set<Integer> after(
             final Engine engine,
             final Settings settings,

@@ -28,7 +28,10 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A block store on the real keeper: its workload, session and restarts. Each process is of one {@link ClientVersion}, so a restart may be an upgrade or a downgrade. */
+/**
+ * A simulated block store that runs the real keeper, with its workload, session and restarts. Each process has one
+ * {@link ClientVersion}, so a restart may be an upgrade or a downgrade.
+ */
 final class ExtentApplication {
     private static final int PREFETCHED_EXTENTS = 24;
 
@@ -43,13 +46,13 @@ final class ExtentApplication {
     final SimulatedKeeper keeper;
     final Volumes volumes;
 
-    /** Those of the last poll. */
+    /** The changes saved during the last poll. */
     final List<Change> changes = new ArrayList<>();
 
-    /** The extents that the last poll has taken from stock. */
+    /** The extents that the last poll allocated from prefetched placements. */
     final List<ExtentRecord> fromStock = new ArrayList<>();
 
-    /** The unanswered ones. */
+    /** The allocations that have not completed yet. */
     final List<Request> requests = new ArrayList<>();
 
     private final World world;
@@ -91,7 +94,7 @@ final class ExtentApplication {
         return version == ClientVersion.CURRENT;
     }
 
-    /** By id. */
+    /** Returns the saved extents by ID. */
     Map<Long, ExtentRecord> table() {
         return table;
     }
@@ -104,7 +107,7 @@ final class ExtentApplication {
         return placed;
     }
 
-    /** Whether it has had its present session since a time. */
+    /** Returns whether the current session has been open since {@code timeNs} or earlier. */
     boolean isConnectedSince(final long timeNs) {
         return connection != null && !connection.isClosed() && connectAtNs <= timeNs;
     }
@@ -117,12 +120,12 @@ final class ExtentApplication {
         return isCurrent() ? volumes.policy(extent) : ExtentPolicy.NONE;
     }
 
-    /** The node that should have a replica; 0: none. */
+    /** Returns the node that should hold a local replica of the extent, or 0 for none. */
     int attachedNode(final ExtentRecord extent) {
         return extent.kind().dataShards() == 0 ? policy(extent.id()).attachedNode() : 0;
     }
 
-    /** The next poll allocates enough extents to use up the stocks. */
+    /** Makes the next poll allocate enough extents to use up the prefetched placements. */
     void allocateBurst() {
         burst = prefetches ? PREFETCHED_EXTENTS : 0;
     }
@@ -144,7 +147,10 @@ final class ExtentApplication {
         connectAtNs = world.nowNs() + TimeUnit.MILLISECONDS.toNanos(world.below(world.chance(150) ? 9_000 : 400));
     }
 
-    /** A chunk has restarted without some of its segments. Only a comparison with the table shows that. */
+    /**
+     * Erases a random part of the segments on a restarted chunk. The keeper can detect this only by comparing the disk
+     * with its table.
+     */
     void wipe(final int chunk, final long chunkIncarnation) {
         for (final ExtentRecord extent : table.values()) {
             for (final Part part : extent.parts()) {
@@ -275,7 +281,10 @@ final class ExtentApplication {
         }
     }
 
-    /** A crash loses the generations that were raised in memory, and the keeper deletes no segment that is newer than the table. */
+    /**
+     * Writes to every extent, to raise its generation. A crash loses generations that were raised only in memory, and
+     * the keeper deletes no segment that is newer than the table.
+     */
     void writeAll() {
         List.copyOf(table.keySet()).forEach(extent -> write(extent, 0));
     }

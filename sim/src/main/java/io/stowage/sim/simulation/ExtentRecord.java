@@ -10,20 +10,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An extent in the table of an {@link ExtentApplication}. Immutable, so a copy of the table keeps what the application knew at that moment.
+ * An extent in the table of an {@link ExtentApplication}. Immutable, so a copy of the table keeps what the application
+ * knew at that moment.
  *
- * @param stale     bit n is set if segment n is marked as stale.
- * @param faults    how many faults have hit it.
+ * @param stale bit n is set if segment n is marked as stale.
+ * @param faults the number of faults that have hit the extent.
  * @param changedNs when it was created or last changed.
  */
 record ExtentRecord(long id, ExtentKind kind, List<Part> parts, long stale, int faults, long changedNs) {
     static final long SEGMENT_BYTES = 256L << 20;
 
-    /** A segment as it is on its disk. */
+    /** The real state of a segment on its disk. */
     static final class Part {
         final int chunk;
 
-        /** The first incarnation of its chunk that did not have it; 0: it is there. */
+        /** The first incarnation of the chunk in which the segment was missing, or 0 if it is present. */
         long wipedIn;
 
         Part(final int chunk) {
@@ -31,7 +32,10 @@ record ExtentRecord(long id, ExtentKind kind, List<Part> parts, long stale, int 
         }
     }
 
-    /** An extent that has just been saved. It is a fault if a segment has become stale, or a new one is on a chunk that has become unresponsive. */
+    /**
+     * Creates the record of an extent that has just been saved. Counts a fault for each segment that has become stale,
+     * and for each new one on an unresponsive chunk.
+     */
     static ExtentRecord of(
             final Extent saved, final @Nullable ExtentRecord before, final FleetOracle oracle, final long nowNs) {
         final ExtentRecord old =
@@ -70,7 +74,7 @@ record ExtentRecord(long id, ExtentKind kind, List<Part> parts, long stale, int 
         return parts.stream().mapToInt(part -> part.chunk).toArray();
     }
 
-    /** The chunks of the other segments. */
+    /** Returns the chunks of all segments except the one at {@code index}. */
     List<Integer> siblingsOf(final int index) {
         return parts.stream()
                 .map(part -> part.chunk)
@@ -78,7 +82,7 @@ record ExtentRecord(long id, ExtentKind kind, List<Part> parts, long stale, int 
                 .toList();
     }
 
-    /** -1 if it has no segment on the chunk. */
+    /** Returns the index of the segment on the chunk, or -1 if there is none. */
     int indexOf(final int chunk) {
         int index = parts.size() - 1;
         while (index >= 0 && chunk(index) != chunk) {

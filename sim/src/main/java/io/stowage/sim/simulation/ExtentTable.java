@@ -3,7 +3,10 @@ package io.stowage.sim.simulation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The extent table of one extent manager: its segments, which are on the disks too. It survives crashes. */
+/**
+ * The extent table of one simulated extent manager, which survives its crashes. Adding or removing a segment also
+ * updates the simulated disk.
+ */
 final class ExtentTable {
     private final World world;
     private final SimulatedFleet fleet;
@@ -26,7 +29,7 @@ final class ExtentTable {
         return segments.size();
     }
 
-    /** How many segments the extents have: bit n is set where there are extents of n. */
+    /** Returns the extent widths in use as a bit set: bit n is set if some extent has n segments. */
     long widths() {
         return segments.stream()
                 .filter(segment -> segment.width() > 0)
@@ -42,18 +45,21 @@ final class ExtentTable {
         return segments.get(world.below(segments.size()));
     }
 
-    /** Whether some segment is the destination of a copy that runs. */
+    /** Returns whether any segment is the destination of a running copy. */
     boolean copies() {
         return segments.stream().anyMatch(Segment::isRx);
     }
 
-    /** Fills the destination of a copy with what the source holds; false if there is no room for it. */
+    /** Fills the destination of a copy with the source's data. Returns false if the disk lacks the space. */
     boolean copyOver(final Segment source, final Segment destination) {
         return !destination.isThin()
                 || fleet.disk(destination.chunk).fill(destination, source.isThin() ? source.usedBytes() : source.bytes);
     }
 
-    /** Those that are lost with a chunk whose id will never be used again, as a copy. */
+    /**
+     * Returns a new list of the segments lost with a chunk that is permanently gone: those on it that the engine no
+     * longer counts.
+     */
     List<Segment> lostWith(final int chunk) {
         return fleet.isGone(chunk)
                 ? segments.stream()
@@ -74,7 +80,7 @@ final class ExtentTable {
         fleet.disk(segment.chunk).remove(segment);
     }
 
-    /** All extents are deleted. */
+    /** Deletes all segments from the table and the disks. */
     void clear() {
         List.copyOf(segments).forEach(this::remove);
     }
@@ -83,12 +89,14 @@ final class ExtentTable {
         segments.forEach(Segment::belongsToEarlierIncarnation);
     }
 
-    /** The engine was told to forget all of them. */
+    /** Marks all segments as no longer counted by the engine. */
     void forgotten() {
         segments.forEach(segment -> segment.forgotten(true));
     }
 
-    /** A report of this version tells of all that was granted below it. */
+    /**
+     * Marks the segments that a report covers, those granted below its space version, as counted by the engine again.
+     */
     void reported(final long version) {
         for (final Segment segment : segments) {
             if (segment.isForgotten() && segment.version() < version) {
@@ -98,7 +106,7 @@ final class ExtentTable {
         }
     }
 
-    /** Some segment to be dropped: one on a chunk that is to be emptied, if there is such a one. */
+    /** Picks a random segment to delete, preferring those on draining chunks. */
     Segment toDrop() {
         Segment chosen = segments.get(world.below(segments.size()));
         for (int tries = 0; tries < 8 && !fleet.chunk(chosen.chunk).isEvacuated(); tries++) {

@@ -13,26 +13,29 @@ import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * S7: nothing of another cluster is taken, nothing older than the incarnation that is known, and nothing over an older
- * session than the newest that this incarnation used. And nothing else is fenced.
+ * Checks S7: the engine refuses commands from another cluster, from an older incarnation, and from a session older than
+ * the newest one that the incarnation has used. It must fence no other command.
  */
 final class FenceCheck {
     private static final long NO_SESSION = 0;
 
-    /** Whom the engine knows, and over which session it heard of him last. */
+    /** A client's newest incarnation known to the engine, and the session that it last used. */
     private record Known(long incarnation, long session) {}
 
     private static final Known NOBODY = new Known(0, NO_SESSION);
 
     private final Map<Role, Map<Integer, Known>> known = new EnumMap<>(Role.class);
 
-    /** Whether a command must change nothing. */
+    /** Returns whether the engine must refuse the command without changing its state. */
     boolean mustBeRefused(final long sessionId, final byte[] frame) {
         final CommandHeaderDecoder header = header(frame);
         return namesAnotherCluster(header) || isOlder(sessionId, frame, header);
     }
 
-    /** The engine answered a command. */
+    /**
+     * Checks the engine's reply to a command, and records the sender's incarnation and session if the command was
+     * accepted.
+     */
     void onAnswered(final long sessionId, final byte[] frame, final byte[] reply) {
         final ResultCode result = Replied.result(reply);
         final CommandHeaderDecoder header = header(frame);
@@ -56,17 +59,17 @@ final class FenceCheck {
         }
     }
 
-    /** The engine forgot an extent manager or a chunk. */
+    /** Forgets an extent manager or chunk that was removed from the engine. */
     void forget(final Role role, final int sender) {
         known.computeIfAbsent(role, absent -> new HashMap<>()).remove(sender);
     }
 
-    /** The state is lost. */
+    /** Forgets all clients, after the server has lost its state. */
     void forgetAll() {
         known.clear();
     }
 
-    /** The host started again: sessions of before mean nothing. */
+    /** Forgets the session IDs, which are meaningless after a server restart. */
     void forgetSessions() {
         known.values().forEach(of -> of.replaceAll((sender, who) -> new Known(who.incarnation(), NO_SESSION)));
     }
@@ -88,13 +91,19 @@ final class FenceCheck {
                                 && sessionId < who.session()));
     }
 
-    /** Of a chunk only its measurements: to register is the same whoever does it, and names an id of before. */
+    /**
+     * Returns whether the command is subject to fencing: any command of an extent manager, but only the keepalives of a
+     * chunk. A registration has the same effect whichever client sends it, and may carry a former ID.
+     */
     private static boolean speaksForItself(final byte[] frame, final CommandHeaderDecoder header) {
         return header.role() == Role.EXTENT_MANAGER
                 || (header.role() == Role.CHUNK && Replied.templateId(frame) == KeepAliveDecoder.TEMPLATE_ID);
     }
 
-    /** A reservation is taken note of even where nothing could be granted. */
+    /**
+     * Returns whether the engine has recorded the command's sender. For a reservation, it does so even if it granted
+     * nothing.
+     */
     private static boolean isTaken(final byte[] reply) {
         final int templateId = Replied.templateId(reply);
         return Replied.isOk(reply)

@@ -9,7 +9,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
-/** What extents survive, by trying every failure. It takes the topology from the operator's commands, and the state of the chunks from the server. */
+/**
+ * Computes which failures an extent survives, by trying all of them. It takes the topology from the operator's
+ * commands, and the chunk states from the server.
+ */
 final class FleetOracle {
     static final List<String> LEVELS = List.of("chunks", "nodes", "bricks", "racks", "zones");
     static final int NODE = 1;
@@ -17,7 +20,10 @@ final class FleetOracle {
     static final int ZONE = 4;
     static final int MOST_LOSSES = 3;
 
-    /** One chunk. Its domains are named by their paths, in the order of {@link #LEVELS}. */
+    /**
+     * The location and state of one chunk. Its failure domains are named by their paths, in the order of
+     * {@link #LEVELS}.
+     */
     record ChunkFacts(
             int id,
             int node,
@@ -45,7 +51,7 @@ final class FleetOracle {
         }
     }
 
-    /** By id, from 1 on. */
+    /** Indexed by chunk ID minus 1. */
     private final List<ChunkFacts> chunks;
 
     private final IdentityHashMap<ExtentRecord, int[]> survival = new IdentityHashMap<>();
@@ -62,7 +68,10 @@ final class FleetOracle {
         return chunks.get(id - 1);
     }
 
-    /** How many domains of a level may fail at once, whichever they are; at most {@link #MOST_LOSSES}. */
+    /**
+     * Returns how many failure domains of a level may fail at once, in the worst case, with the extent still readable.
+     * Capped at {@link #MOST_LOSSES}.
+     */
     int survives(final ExtentRecord extent, final int level) {
         return survival.computeIfAbsent(extent, this::tryAllLosses)[level];
     }
@@ -78,7 +87,7 @@ final class FleetOracle {
                         meet(extent.chunk(i / width), extent.chunk(i % width), level) ? 1 << (i % width) : 0;
             }
             losses[level] = MOST_LOSSES;
-            // Each subset of the segments stands for the failure of their domains.
+            // Each subset of the segments represents the failure of their domains.
             for (int failed = 0; failed < 1 << width; failed++) {
                 int left = copies;
                 for (int i = 0; i < width; i++) {
@@ -92,7 +101,10 @@ final class FleetOracle {
         return losses;
     }
 
-    /** Whether an extent can be read, has a copy on these nodes, and {@link #isServedWithout} them is false. */
+    /**
+     * Returns whether the extent is readable now, has a good segment on these nodes, and could not be served without
+     * them ({@link #isServedWithout}).
+     */
     boolean dependsOn(final ExtentRecord extent, final Set<Integer> nodes, final boolean seesWipes) {
         final int copies = copies(extent);
         return (copies
@@ -106,9 +118,10 @@ final class FleetOracle {
     }
 
     /**
-     * Whether an extent can be read from the chunks that are in service on other nodes.
+     * Returns whether the extent can be read from the in-service chunks outside the given nodes.
      *
-     * @param seesWipes a segment is missing if it was wiped in a restart that the server has seen, whatever the table says.
+     * @param seesWipes whether a segment that was wiped in a restart known to the server counts as missing, even if the
+     *     table still lists it as good.
      */
     boolean isServedWithout(final ExtentRecord extent, final Set<Integer> nodes, final boolean seesWipes) {
         final int left = select(extent, i -> {
@@ -120,7 +133,10 @@ final class FleetOracle {
         return Integer.bitCount(left) >= extent.kind().needed();
     }
 
-    /** 1 if a segment would share a domain with fewer siblings at one level, and with more at none, on another chunk; 0 if with as many; else -1. */
+    /**
+     * Rates how moving a segment changes the spread. Returns -1 if it would share a failure domain with more siblings
+     * at any level, otherwise 1 if with fewer at some level, otherwise 0.
+     */
     int gain(final List<Integer> siblings, final int source, final int destination) {
         int gain = 0;
         for (int level = 0; level < LEVELS.size(); level++) {
@@ -133,7 +149,10 @@ final class FleetOracle {
         return gain;
     }
 
-    /** As {@link #gain(List, int, int)}, but the share of a preferred zone comes first. */
+    /**
+     * Like {@link #gain(List, int, int)}, but while the preferred zone has too few of the siblings, entering it is
+     * always a gain and leaving it a loss.
+     */
     int gain(final List<Integer> siblings, final int source, final int destination, final int zone, final int width) {
         final boolean isShort =
                 siblings.stream().filter(id -> chunk(id).zone == zone).count() < (width == 2 ? 1 : width / 2 + 1);
@@ -141,7 +160,10 @@ final class FleetOracle {
         return isShort && inZone != 0 ? inZone : gain(siblings, source, destination);
     }
 
-    /** Whether moving one segment to a chunk would give an extent another domain at a level, and harm no other level. */
+    /**
+     * Returns whether moving one of the extent's segments to the chunk would add a failure domain at the level, without
+     * lowering the spread at any other level.
+     */
     boolean addsDomain(final ExtentRecord extent, final int chunk, final int level) {
         return select(
                         extent,
@@ -151,12 +173,12 @@ final class FleetOracle {
                 != 0;
     }
 
-    /** How many more segments an extent may lose; negative if it cannot be read. */
+    /** Returns how many more segments the extent can lose; negative if it is already unreadable. */
     int spareSegments(final ExtentRecord extent) {
         return Integer.bitCount(copies(extent)) - extent.kind().needed();
     }
 
-    /** How many siblings a segment would meet in the domain of a chunk. */
+    /** Returns how many of the siblings are in the chunk's failure domain at the level. */
     int met(final List<Integer> siblings, final int chunk, final int level) {
         return (int)
                 siblings.stream().filter(sibling -> meet(sibling, chunk, level)).count();
@@ -167,7 +189,7 @@ final class FleetOracle {
                 chunk(one).domains.get(level), chunk(other).domains.get(level));
     }
 
-    /** A bit for each segment that is current and reachable. */
+    /** Returns a bit set of the extent's segments that are reachable and not stale. */
     private int copies(final ExtentRecord extent) {
         return select(extent, i -> !extent.isStale(i) && chunk(extent.chunk(i)).isReachable());
     }

@@ -5,9 +5,15 @@ import io.stowage.client.keeper.ExtentKind;
 import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
 import java.util.List;
 
-/** The chunks that could certainly take a segment of a kind. Invariants that demand a placement rely only on these, so that they need not model every limit. */
+/**
+ * The chunks that certainly have space for a segment of a given kind. Invariants that demand a placement rely only on
+ * these, so that they need not model every limit.
+ */
 record FreeChunks(List<ChunkFacts> chunks) {
-    /** Those in service that stay at most half full, which is within every limit of a chunk. */
+    /**
+     * Selects the chunks that are in service, not draining, and at most half full with one more segment, which is
+     * within every per-chunk limit.
+     */
     static FreeChunks of(final ExtentKind kind, final List<SpaceRow> space, final FleetOracle oracle) {
         return new FreeChunks(rows(kind, space, oracle).stream()
                 .filter(row -> 2 * (row.allocated() + ExtentRecord.SEGMENT_BYTES) <= row.capacity())
@@ -16,7 +22,7 @@ record FreeChunks(List<ChunkFacts> chunks) {
                 .toList());
     }
 
-    /** The rows of the pool and tier of a kind. */
+    /** Returns the space rows with capacity in the kind's pool and tier. */
     static List<SpaceRow> rows(final ExtentKind kind, final List<SpaceRow> space, final FleetOracle oracle) {
         return space.stream()
                 .filter(row -> row.capacity() > 0

@@ -35,11 +35,15 @@ import java.util.function.Predicate;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Every location that is granted keeps the hard rules (S5) and the limits in force at that moment (S2), and what can be
- * granted is not refused. The rules are those of {@code io.stowage.model.placement}; this reads the frames and applies them.
+ * Checks that every granted location obeys the hard placement rules (S5) and the current space limits (S2), and that no
+ * feasible request is refused. It decodes requests and replies, and applies the rules of
+ * {@code io.stowage.model.placement} to them.
  */
 final class GrantCheck {
-    /** The engine divides bytes among segments in another order than {@link HeadroomRules}: a few are lost. */
+    /**
+     * Tolerance in bytes. The engine divides bytes among segments in a different order than {@link HeadroomRules}, so
+     * the two round differently.
+     */
     private static final long ROUNDING = 64;
 
     private final SpaceModel model;
@@ -66,8 +70,8 @@ final class GrantCheck {
     }
 
     /**
-     * The cluster at this moment: the states of chunks as the engine tells them, space and places by the simulator's own view.
-     * Running commands count for the load alone, which is not checked here.
+     * Builds the model of the current cluster, with chunk states from the engine, and space and topology from the
+     * reference models. Running commands are omitted: they affect only the load, which is not checked here.
      */
     Cluster cluster(final Map<Integer, EngineView.ChunkRow> rows) {
         final SequencedMap<Integer, Chunk> chunks = new TreeMap<>();
@@ -99,7 +103,10 @@ final class GrantCheck {
         return refusals;
     }
 
-    /** Checks each location in the order in which the engine chose them, and tells the model. */
+    /**
+     * Checks the reply to an allocation request, location by location in the engine's order, and records the grants in
+     * the model.
+     */
     void onReserve(
             final long timestampMs,
             final byte[] frame,
@@ -142,7 +149,7 @@ final class GrantCheck {
         }
     }
 
-    /** Checks each destination, and tells the model. */
+    /** Checks each item of the reply to a reposition request, and records the grants in the model. */
     void onReposition(final byte[] frame, final byte[] reply, final Map<Integer, EngineView.ChunkRow> chunks) {
         if (Replied.templateId(reply) != ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
             return;
@@ -214,7 +221,10 @@ final class GrantCheck {
         return slots.held(chunk) >= model.settings().value(ConfigKey.REPOSITION_LIMIT_PER_CHUNK);
     }
 
-    /** A move also stands back where anything runs and a rebuild waits, and the model does not know who waits. */
+    /**
+     * Checks a {@code NO_SLOT} refusal: at least one chunk must be full. For a move, any held slot counts as full,
+     * because moves yield to waiting rebuilds, which the model does not track.
+     */
     private static void requireFull(
             final Wanted wanted, final Map<Integer, EngineView.ChunkRow> chunks, final Predicate<Integer> isFull) {
         if (chunks.keySet().stream().noneMatch(isFull)) {
@@ -259,7 +269,8 @@ final class GrantCheck {
                                 + " could take it: " + wanted);
             }
             final PreferenceRules preferences = new PreferenceRules(cluster, asked, placed);
-            // A copy takes what has a slot.
+            // A copy must go to a chunk with a free slot, so preferences are checked only if slots do not restrict the
+            // choice.
             if (!isMove && preferences.isRenewedInPlace(feasible) && !isFull(wanted.prefer())) {
                 if (chunk != wanted.prefer()) {
                     throw granted(chunk, locations, "it could be renewed in its place", wanted);
@@ -291,7 +302,10 @@ final class GrantCheck {
         }
     }
 
-    /** Bytes that the item may still take for the rebuild headroom, its own width counted as in use. */
+    /**
+     * Returns how many bytes the item may still take without using the rebuild headroom. The item's own width counts as
+     * in use.
+     */
     private long headroomLeft(final Wanted wanted, final Cluster cluster) {
         if (!wanted.leavesHeadroom()) {
             return HeadroomRules.UNLIMITED;
@@ -302,7 +316,9 @@ final class GrantCheck {
         return new HeadroomRules(cluster, wanted.pool(), tier).left(inUse);
     }
 
-    /** What cannot be meant is refused. */
+    /**
+     * Checks that an item is refused as invalid if it prefers a chunk that it excludes, or a zone that does not exist.
+     */
     private static void requireMeant(
             final Wanted wanted,
             final ResultCode result,
@@ -335,7 +351,10 @@ final class GrantCheck {
         }
     }
 
-    /** A replica is as large as its extent, a shard of EC(k,m) extent / k, rounded up to the thin block. */
+    /**
+     * Checks the granted segment size. Unless the request specifies one, a replica has the extent size, and an EC(k,m)
+     * shard has the extent size divided by k, rounded up to a thin block.
+     */
     private void requireNominalSize(final Wanted wanted, final long bytes, final List<Integer> locations) {
         final long extent = model.settings().value(ConfigKey.EXTENT_BYTES);
         final long block = model.settings().value(ConfigKey.THIN_BLOCK_BYTES);
@@ -348,7 +367,10 @@ final class GrantCheck {
         }
     }
 
-    /** One extent at a time is granted whenever enough separate chunks could take it. */
+    /**
+     * Checks that a refused item was infeasible, for lack of separate chunks or of rebuild headroom. Only items for a
+     * single extent are checked.
+     */
     private void onRefused(final Wanted wanted, final Request asked, final Map<Integer, EngineView.ChunkRow> chunks) {
         if (wanted.extents() != 1) {
             return;

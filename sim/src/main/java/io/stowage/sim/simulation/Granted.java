@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The segments of a reply to a reservation. */
+/** Decodes the granted segments from the reply to a reservation. */
 final class Granted {
     private Granted() {}
 
@@ -29,7 +29,7 @@ final class Granted {
         return segments;
     }
 
-    /** The destinations of segments that are to be moved or rebuilt. */
+    /** Returns a destination segment for each granted move or rebuild. */
     static List<Segment> destinations(
             final ReserveForRepositionReplyDecoder reply, final OpenRequests.Request request, final long version) {
         final List<Segment> segments = new ArrayList<>();
@@ -51,7 +51,10 @@ final class Granted {
         return segments;
     }
 
-    /** What counts as on its way after a command was answered: from the frames of request and reply. */
+    /**
+     * Returns the segments granted by an allocation or reposition reply, which count as in flight until the request
+     * ends.
+     */
     static List<Segment> onTheWay(final byte[] frame, final byte[] reply) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         final UnsafeBuffer asked = new UnsafeBuffer(frame);

@@ -4,9 +4,12 @@ import io.stowage.client.space.SpaceClass;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Nominal bytes by chunk and space class that the engine granted to requests whose end is still open. */
+/**
+ * Tracks the nominal bytes, by chunk and space class, that the engine has granted but that are not yet in an extent
+ * table: grants to open requests, and prefetched segments.
+ */
 final class GrantsUnderWay {
-    /** Space classes there are. */
+    /** The number of space classes. */
     static final int CLASSES = SpaceClass.COUNT;
 
     private final Map<Integer, long[]> bytes = new HashMap<>();
@@ -20,12 +23,12 @@ final class GrantsUnderWay {
         change(segment, segment.bytes);
     }
 
-    /** The request has ended: what becomes of the segment is the business of its extent manager. */
+    /** Stops counting a segment as in flight. From now on, its extent manager accounts for it. */
     void ended(final Segment segment) {
         change(segment, -segment.bytes);
     }
 
-    /** Bytes on a chunk by space class, as a copy. */
+    /** Returns a copy of the bytes in flight on a chunk, indexed by space class. */
     long[] on(final int chunk) {
         return bytes.getOrDefault(chunk, new long[CLASSES]).clone();
     }

@@ -23,11 +23,15 @@ import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What people may rely on when they change a site, by what the engine itself says of it. Growth: a new chunk, or more space on one, never lowers what new data may take.
- * Loss: where new data is refused so that a rebuild has room, no more than the configured share of the chunks that are left is free, however many were lost, isolated or removed.
+ * Checks two guarantees of the rebuild headroom against the engine's headroom query.
+ *
+ * <p>S10 (growth): adding a chunk or capacity never reduces the space available to new data.
+ *
+ * <p>S11 (loss): if new data is refused to keep space for a rebuild, at most the configured share of the remaining
+ * chunks is free, however many were lost, isolated or removed.
  */
 final class HeadroomLaws {
-    /** Segments of the extents that a pool is asked for where none is known. */
+    /** The extent width assumed for a pool that has no known extents. */
     private static final int USUAL_WIDTH = 3;
 
     private final EngineView view;
@@ -41,7 +45,7 @@ final class HeadroomLaws {
         model = twin.model();
     }
 
-    /** A command comes: if the site grows by it, what could be taken before is noted. */
+    /** Records the space available to new data before a command that adds capacity. */
     void before(final byte[] frame, final Set<Integer> chunks) {
         before = switch (Replied.templateId(frame)) {
             case RegisterChunkDecoder.TEMPLATE_ID -> view.headroom();
@@ -54,7 +58,10 @@ final class HeadroomLaws {
         };
     }
 
-    /** Tiers in which the chunk has more than it had, if any has less it is not among them. */
+    /**
+     * Returns the headroom rows of the tiers in which the keepalive raises the chunk's capacity, except where the chunk
+     * is overfull.
+     */
     private List<EngineView.HeadroomRow> ofGrowing(final KeepAliveDecoder told) {
         final int chunk = (int) told.chunk();
         final Map<Tier, Long> capacity = new EnumMap<>(Tier.class);
@@ -69,13 +76,16 @@ final class HeadroomLaws {
                         .toList();
     }
 
-    /** It had shrunk below what it holds: that counts again as it grows back. */
+    /**
+     * Returns whether the chunk has shrunk below the data that it holds. The excess counts again when the chunk grows
+     * back, so S10 does not apply.
+     */
     private boolean isOverfull(final int chunk, final Tier tier) {
         final Terms terms = model.terms(chunk, tier);
         return terms.allocated() - terms.thickRx() - terms.thinRx() > model.capacity(chunk, tier);
     }
 
-    /** The command was answered. */
+    /** Checks S10 after a command that added capacity, and S11 after one that may have taken chunks out of service. */
     void after(final byte[] frame, final byte[] answer, final Map<Integer, EngineView.ChunkRow> chunks) {
         if (!before.isEmpty()) {
             requireNoLess(view.headroom());
@@ -101,7 +111,7 @@ final class HeadroomLaws {
                 final boolean isSame = row.pool() == old.pool() && row.tier() == old.tier();
                 final boolean isLess =
                         row.extentsOfTwo() < old.extentsOfTwo() || row.extentsOfThree() < old.extentsOfThree();
-                // A keepalive may tell as well that more was written.
+                // The same keepalive may also report that more data was written.
                 if (isSame && isLess && row.allocated() <= old.allocated()) {
                     throw new InvariantBroken("S10", "expected no less than " + old + ", found " + row);
                 }
@@ -109,7 +119,10 @@ final class HeadroomLaws {
         }
     }
 
-    /** The widths in use are known, and nobody is refused without need. */
+    /**
+     * Checks that the engine's widest extent matches the model's, and that the headroom does not block new data
+     * needlessly (S11).
+     */
     void check(final Map<Integer, EngineView.ChunkRow> chunks) {
         for (final EngineView.HeadroomRow row : view.headroom()) {
             requireWidest(row);
@@ -135,7 +148,7 @@ final class HeadroomLaws {
         final HeadroomRules headroom = new HeadroomRules(cluster, row.pool(), row.tier());
         final long room = headroom.fitting(
                 cluster.inPool(row.pool()).stream().filter(Chunk::isReady).toList(), width);
-        // What was lost has to be rebuilt there too.
+        // The segments of lost chunks must be rebuilt in this space too.
         final long free = room - headroom.held();
         if (free > Settings.ppm(room, headroom.pricePpm()) + extent) {
             throw new InvariantBroken(

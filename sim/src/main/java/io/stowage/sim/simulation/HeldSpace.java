@@ -6,7 +6,10 @@ import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Tier;
 import java.util.List;
 
-/** The nominal space that keepers hold: their tables, their stocks, and the new layouts of their running conversions. */
+/**
+ * Sums the nominal space that the keepers hold: their extent tables, their prefetched placements, and the new layouts
+ * of their running conversions.
+ */
 final class HeldSpace {
     private final List<ExtentApplication> ems;
     private final int[][] segments = new int[2][SafetySimulation.CHUNKS_MAX + 1];
@@ -31,7 +34,7 @@ final class HeldSpace {
         return segments[tier == Tier.CAPACITY ? 0 : 1];
     }
 
-    /** On the chunk and in the tier of a row. */
+    /** Returns the nominal bytes that the keepers hold in the row's chunk and tier. */
     long bytes(final SpaceRow row) {
         long bytes = in(row.tier())[row.chunk()] * ExtentRecord.SEGMENT_BYTES;
         for (int spaceClass = 0; spaceClass < SpaceClass.COUNT; spaceClass++) {
@@ -42,7 +45,7 @@ final class HeldSpace {
         return bytes;
     }
 
-    /** The nominal space that the server counts. */
+    /** Returns the bytes that the server counts in the row, with thin segments at their nominal size. */
     static long counted(final SpaceRow row) {
         return row.allocated() - row.thinUsed() - row.thinNewFresh() - row.thinNewAging() + row.thinNominal();
     }

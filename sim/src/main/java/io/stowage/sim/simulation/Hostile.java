@@ -2,7 +2,7 @@ package io.stowage.sim.simulation;
 
 import java.util.List;
 
-/** Sends what no client would send: every such command is refused, and changes nothing. */
+/** Sends invalid commands to the simulated server, which must refuse each one without changing its state. */
 final class Hostile {
     private final World world;
     private final SimulatedServer server;
@@ -23,7 +23,7 @@ final class Hostile {
         frames = new HostileFrames(world);
     }
 
-    /** One hostile command. */
+    /** Sends a randomly chosen kind of invalid command. */
     void attack() {
         final SimulatedExtentManager em = ems.get(world.below(ems.size()));
         final SimulatedChunk chunk = fleet.any();
@@ -45,7 +45,7 @@ final class Hostile {
         }
     }
 
-    /** What versions are over. */
+    /** Returns the tracker of outdated space versions, which builds the stale requests. */
     StaleRequests stale() {
         return stale;
     }

@@ -26,9 +26,9 @@ import io.stowage.codecs.wire.SpaceRowsWriter;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Commands with something in them that cannot be: each has one fault, else it is well-formed. */
+/** Builds invalid commands. Each has one random defect and is otherwise well-formed. */
 final class HostileFrames {
-    /** Of no extent manager yet, and of none that is stale. */
+    /** A space version that no extent manager has reached, and that is therefore never stale. */
     private static final long FAR_VERSION = 1L << 40;
 
     private static final long ABSURD_BYTES = 1L << 60;
@@ -110,7 +110,7 @@ final class HostileFrames {
         return frame(writer.encodedLength());
     }
 
-    /** The end of a report that never began. */
+    /** Returns a {@code ReportSpaceEnd} for a report that was never begun. */
     byte[] report(final int em, final long incarnation) {
         final ReportSpaceEndEncoder encoder = new ReportSpaceEndEncoder();
         clear();
@@ -172,7 +172,7 @@ final class HostileFrames {
         return frame(encoder.encodedLength());
     }
 
-    /** A frame whose lengths lie, or of which no one knows what it is. */
+    /** Returns a frame that is truncated, has wrong length fields, or has an unknown template or schema ID. */
     byte[] broken(final int em, final long incarnation) {
         final byte[] whole = giveBack(em, incarnation, 1);
         final UnsafeBuffer frame = new UnsafeBuffer(whole);

@@ -10,17 +10,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** One lasting fault in a cluster that has converged. Random faults pass too quickly, and overlap too much, for invariants that give the keeper a deadline. */
+/**
+ * Injects one lasting fault into a cluster that has converged. Random faults pass too quickly, and overlap too much,
+ * for invariants that give the keeper a deadline.
+ */
 final class Incidents {
     /** Longer than a dead chunk takes to be declared lost. */
     private static final long LOSS_MS = 7_000;
 
-    /** A call that has failed for so long, and so often, must be a finding. */
+    /**
+     * A call that has failed for this long, and at least {@code FINDING_FAILURES} times, must appear as a health
+     * finding.
+     */
     private static final long FINDING_MS = 16_000;
 
     private static final int FINDING_FAILURES = 5;
 
-    /** Longer than a heartbeat takes. */
+    /** Long enough for a heartbeat to reach the server. */
     private static final long REPORT_MS = 3_000;
 
     private final World world;
@@ -68,7 +74,10 @@ final class Incidents {
         incident.run();
     }
 
-    /** One call of each application throws while the rebuilds begin. */
+    /**
+     * Kills the victim's node and waits for the repairs. One kind of call keeps throwing in each application while the
+     * rebuilds begin.
+     */
     private void killNode(final ChunkFacts victim) {
         inDomain(victim, FleetOracle.NODE).forEach(chunk -> fleet.restart(chunk.id(), Integer.MAX_VALUE));
         ems.forEach(em -> em.calls().failAlways(anyCall()));
@@ -89,7 +98,7 @@ final class Incidents {
         simulation.awaitRepairs();
     }
 
-    /** S25: whatever keeps failing is a finding. */
+    /** Makes one kind of call keep throwing in each application, and checks that the server reports it (S25). */
     private void failCall() {
         ems.forEach(em -> em.calls().failAlways(anyCall()));
         fleet.give("removeChunk", "'chunk':" + fleet.anyChunk());
@@ -113,7 +122,10 @@ final class Incidents {
         simulation.awaitRepairs();
     }
 
-    /** Meanwhile, extents are due to sink, and stocks are refilled without the rack. */
+    /**
+     * Puts the chunk's rack into maintenance. During it, extents become due to sink, and placements are prefetched
+     * without that rack.
+     */
     private void maintainRack(final ChunkFacts member) {
         inDomain(member, FleetOracle.RACK)
                 .forEach(chunk -> simulation.setMaintenance(chunk.node(), world.timestampMs() + LOSS_MS));
@@ -191,7 +203,9 @@ final class Incidents {
         }
     }
 
-    /** The sessions stay open, so the keepers cannot know. */
+    /**
+     * Pauses the server during a burst of allocations. The sessions stay open, so the keepers cannot detect the pause.
+     */
     private void pauseServer() {
         ems.forEach(ExtentApplication::allocateBurst);
         simulation.passWithoutServer(REPORT_MS);

@@ -1,6 +1,6 @@
 package io.stowage.sim.simulation;
 
-/** A law of the specification does not hold: the simulation ends. */
+/** Thrown when a check finds an invariant violated. It ends the simulation. */
 final class InvariantBroken extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

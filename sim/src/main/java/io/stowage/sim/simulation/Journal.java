@@ -11,11 +11,11 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** What survives the death of the server: every entry of the log, and the newest snapshots. */
+/** The simulated server's durable state, which survives a crash: every log entry, and the newest snapshots. */
 final class Journal {
     private static final int KEPT_SNAPSHOTS = 2;
 
-    /** The state after so many entries. */
+    /** The engine's state after the first {@code entries} log entries. */
     private record Snapshot(int entries, DirectBuffer bytes) {}
 
     private final List<LogEntry> entries = new ArrayList<>();
@@ -32,7 +32,7 @@ final class Journal {
         this.level = level;
     }
 
-    /** A backup: it stays as it is while this one goes on. */
+    /** Returns a backup, which later changes to this journal do not affect. */
     Journal copy() {
         final Journal copy = new Journal(limits, level);
         copy.entries.addAll(entries);
@@ -44,12 +44,12 @@ final class Journal {
         entries.add(new LogEntry(position, timestampMs, sessionId, frame));
     }
 
-    /** Every entry so far, oldest first. */
+    /** Returns all entries, oldest first. */
     List<LogEntry> entries() {
         return entries;
     }
 
-    /** Keeps the state of an engine that has applied all entries. */
+    /** Saves a snapshot of the engine, which must have applied all entries. */
     void snapshot(final Engine engine) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         engine.snapshot((buffer, offset, length) -> {
@@ -63,7 +63,7 @@ final class Journal {
         }
     }
 
-    /** Nothing of it is left. */
+    /** Deletes all entries and snapshots. */
     void clear() {
         entries.clear();
         snapshots.clear();
@@ -73,12 +73,14 @@ final class Journal {
         return snapshots.size();
     }
 
-    /** A fresh engine with the whole log applied. */
+    /** Returns a new engine that has replayed the whole log. */
     Engine fromZero() {
         return applied(new Engine(limits, level), 0);
     }
 
-    /** A fresh engine with a snapshot loaded and the tail applied; 0: the newest snapshot. */
+    /**
+     * Returns a new engine that has loaded a snapshot and replayed the entries after it. Age 0 is the newest snapshot.
+     */
     Engine fromSnapshot(final int age) {
         final Snapshot snapshot = snapshots.get(snapshots.size() - 1 - age);
         final Engine engine = new Engine(limits, level);

@@ -13,20 +13,20 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Applies a log, or what is left of one, to a fresh engine beside the naive model. Checks what follows from the log alone: the
- * model's terms, limits (S2), hard rules (S5), determinism (S6), fences (S7), sums (S9).
+ * Replays a log, which may have been shrunk, on a new engine and on the reference model. Checks everything that follows
+ * from the log alone: the accounting terms, limits (S2), hard rules (S5), determinism (S6), fencing (S7) and sums (S9).
  */
 public final class LogCheck implements AutoCloseable {
-    /** That nothing is wrong. */
+    /** The invariant ID in an outcome without a violation. */
     public static final String NO_LAW = "";
 
     /**
-     * What came of a log.
+     * The result of replaying a log.
      *
-     * @param law        that it breaks; {@link #NO_LAW}: none.
-     * @param text       of the violation, with its law.
-     * @param applied    entries up to the violation, that which shows it included.
-     * @param difference of the space view from the model, if that is what is wrong.
+     * @param law the ID of the violated invariant, or {@link #NO_LAW}.
+     * @param text the violation's message, starting with that ID.
+     * @param applied the number of entries applied, including the one that shows the violation.
+     * @param difference how the engine's space accounting differs from the model's, if that is the violation.
      */
     public record Outcome(String law, String text, int applied, Optional<SpaceDifference> difference) {}
 
@@ -47,18 +47,19 @@ public final class LogCheck implements AutoCloseable {
     }
 
     /**
-     * Checks the terms after every entry: slow, but the violation is known to the entry.
+     * Replays a log, comparing the accounting terms after every entry. This is slow, but identifies the entry that
+     * causes a violation.
      *
-     * @param log from the ClusterStart of a simulation on; gaps are closed.
+     * @param log a simulation's log, starting with its ClusterStart; it is renumbered to close gaps.
      */
     public static Outcome everyEntry(final List<LogEntry> log) {
         return run(log, true);
     }
 
     /**
-     * Checks the terms at the end only.
+     * Replays a log, comparing the accounting terms only at the end.
      *
-     * @param log from the ClusterStart of a simulation on; gaps are closed.
+     * @param log a simulation's log, starting with its ClusterStart; it is renumbered to close gaps.
      */
     public static Outcome atTheEnd(final List<LogEntry> log) {
         return run(log, false);
@@ -113,8 +114,8 @@ public final class LogCheck implements AutoCloseable {
     }
 
     /**
-     * The first row of the space view that is not what the model says; asked for only where a comparison failed: the model may
-     * not have been told all of an entry that breaks another law.
+     * Returns the engine's first space row that differs from the model. Empty unless the violation is a failed
+     * comparison or sum, because the model may have applied only part of an entry that violates another invariant.
      */
     private Optional<SpaceDifference> difference(final String text) {
         if (!text.startsWith("twin:") && !text.startsWith("S9:")) {

@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** The machines of a {@link DiskSimulation}, and what hands do to their disks and addresses. Nobody tells the server. */
+/**
+ * The machines of a {@link DiskSimulation}. Changes their disks and IP addresses at random, as a technician might,
+ * without notifying the server.
+ */
 final class Machines {
     private static final int BAYS = 3;
     private static final int FIRST_PORT = 10_000;
 
-    /** So few that a machine often gets one that another has had. */
+    /** Small, so that a machine often gets an address that another one has had. */
     private static final int SPARE_ADDRESSES = 2;
 
     private final World world;
@@ -20,7 +23,7 @@ final class Machines {
     private final List<String> addresses;
     private int serials;
 
-    /** Two disks a machine, and a bay that is empty. */
+    /** Creates machines with two disks and one empty bay each. */
     Machines(final World world, final Network network, final DiskLaw law, final int disks, final boolean claim) {
         this.world = world;
         final int count = (disks + 1) / 2;
@@ -71,7 +74,7 @@ final class Machines {
         }
     }
 
-    /** What nobody but an operator can settle: of a disk and its clones one stays. */
+    /** Pulls all but one of each disk and its clones. Only an operator can resolve that conflict. */
     void pullClones() {
         final Set<Integer> seen = new HashSet<>();
         for (final Bay bay : bays) {
@@ -82,7 +85,7 @@ final class Machines {
         }
     }
 
-    /** The disks of removed chunks are wiped. */
+    /** Wipes the disks of removed chunks, so that they register as new ones. */
     void wipeRemoved() {
         for (final Bay bay : bays) {
             if (bay.isRemoved()) {
@@ -99,7 +102,7 @@ final class Machines {
         }
     }
 
-    /** Where another machine has the new address, it gets the old one. */
+    /** Gives a machine another random IP address. If a second machine has that address, the two swap. */
     private void renumber(final int machine, final String from) {
         final String to =
                 addresses.get((addresses.indexOf(from) + 1 + world.below(addresses.size() - 1)) % addresses.size());

@@ -6,12 +6,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** S7: a member list that is older than the one in force is not taken, nor another one of the same generation; a newer one is. */
+/**
+ * Checks S7 for member lists: the engine accepts a newer list or a repeat of the current one, and refuses an older list
+ * or a different one of the same generation.
+ */
 final class MemberListCheck {
     private long generation;
     private Map<Integer, String> hosts = Map.of();
 
-    /** The engine answered a command. */
+    /** Checks the engine's reply if the command is {@code SetMemberList}. */
     void onAnswered(final byte[] frame, final byte[] reply) {
         if (Replied.templateId(frame) != SetMemberListDecoder.TEMPLATE_ID) {
             return;
@@ -36,7 +39,7 @@ final class MemberListCheck {
         }
     }
 
-    /** The state is lost. */
+    /** Forgets the member list, after the server has lost its state. */
     void forgetAll() {
         generation = 0;
         hosts = Map.of();

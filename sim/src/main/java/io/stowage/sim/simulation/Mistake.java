@@ -1,14 +1,17 @@
 package io.stowage.sim.simulation;
 
-/** What a simulation may do wrong on purpose, to show that its checks can fail. */
+/** A deliberate protocol error by a simulated client, to show that the simulator's checks can fail. */
 public enum Mistake {
-    /** Everything as it should be. */
+    /** All clients behave correctly. */
     NONE,
 
-    /** A chunk stamps a keepalive with the newest fence when it sends, not when it measured. */
+    /** A chunk stamps a keepalive with the fence at the time of sending, instead of at the time of measuring. */
     FENCE_AT_SEND,
 
-    /** A request to give space back comes twice, the second time under another correlation id, as no client sends it. */
+    /**
+     * A request to release space arrives twice, the second time with a different correlation ID, which no correct
+     * client does.
+     */
     FREE_TWICE,
 
     /** An extent manager that restarts forgets a segment that its table holds. */

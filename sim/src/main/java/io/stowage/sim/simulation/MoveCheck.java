@@ -9,9 +9,15 @@ import io.stowage.model.space.Settings;
 import io.stowage.sim.model.SlotModel;
 import java.util.List;
 
-/** Holds moves to the {@link MoveRules} and to their share of the slots. Which chunk is the emptiest depends on moves that nobody here follows, so that is left out. */
+/**
+ * Checks moves against the {@link MoveRules} and their share of the slots. It does not check that the emptiest chunk
+ * was chosen, because that depends on other moves that the model does not track.
+ */
 record MoveCheck(SlotModel slots) {
-    /** Only what has to leave its chunk may lose spread, and only where no chunk would keep it. */
+    /**
+     * Checks a granted move: it may lower the spread only if the segment must leave its chunk and no destination would
+     * keep the spread.
+     */
     void granted(final Cluster cluster, final Request asked, final int source, final int destination) {
         final MoveRules rules = new MoveRules(cluster, asked, cluster.chunk(source));
         if (rules.source().isReady() && !rules.keepsSpread(cluster.chunk(destination))) {
@@ -28,7 +34,10 @@ record MoveCheck(SlotModel slots) {
         }
     }
 
-    /** A move waits only on a sound chunk that it has to leave, and only while another one is expected back. */
+    /**
+     * Checks a postponed move: the segment may wait only on a working chunk that it must leave, and only while another
+     * chunk is expected to return.
+     */
     void waits(final Cluster cluster, final Request asked, final int source) {
         final MoveRules rules = new MoveRules(cluster, asked, cluster.chunk(source));
         if (rules.source().isReady()
@@ -38,14 +47,16 @@ record MoveCheck(SlotModel slots) {
         }
     }
 
-    /** What has to leave its chunk is never kept there for good, for fill or spread. */
+    /**
+     * Checks a move refused because of fill or spread, which must not happen to a segment that has to leave its chunk.
+     */
     void refused(final Cluster cluster, final Request asked, final int source) {
         if (!cluster.chunk(source).isReady()) {
             throw new InvariantBroken("S5", "a segment is kept on chunk " + source + ", which takes none: " + asked);
         }
     }
 
-    /** Before the move takes its slots. */
+    /** Checks that each of the chunks has a slot left for moves. Call this before the move takes its slots. */
     void requireShare(final Settings settings, final List<Integer> ends) {
         for (final int chunk : ends) {
             if (slots.held(chunk) >= settings.value(ConfigKey.MOVE_SLOTS_PER_CHUNK)) {

@@ -24,14 +24,17 @@ import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** S16: spread repair, locality and balance never undo each other, and in the end each volume that can have a local replica has one. */
+/**
+ * Checks S16: spread repair, locality and balance never undo each other, and eventually each volume that can have a
+ * local replica has one.
+ */
 final class MoveLaw {
     private static final int LOCALITY_PERCENT = 70;
     private static final int KEPT_PERCENT = 75;
     private static final int HIGH_WATER_PERCENT = 90;
     private static final int FULL_PERCENT = 99;
 
-    /** Longer than a plan of balance. */
+    /** Longer than a balance plan stays in force. */
     private static final long PLAN_NS = TimeUnit.SECONDS.toNanos(3);
 
     /** Longer than the server expects a moved segment to leave its chunk. */
@@ -65,12 +68,15 @@ final class MoveLaw {
         this.server = server;
     }
 
-    /** The server expects the moves of the time of its backup. */
+    /**
+     * Suspends the check of moves for a while, because a restored server still expects the moves that were running at
+     * the time of its backup.
+     */
     void onRestored() {
         restoredAtNs = world.nowNs();
     }
 
-    /** After each step. */
+    /** Records which chunks are too full to receive segments from a running drain. Called after each step. */
     void observe(final FleetOracle oracle) {
         if (oracle.chunks().stream().allMatch(chunk -> chunk.adminState() == AdminState.IN_USE)) {
             return;
@@ -91,7 +97,10 @@ final class MoveLaw {
                 && oracle.chunk(from.chunk()).pool() == oracle.chunk(to.chunk()).pool();
     }
 
-    /** Only such a move may lower the spread or evict a local replica. */
+    /**
+     * Returns whether the move frees space on a chunk that blocks a drain. Only such a balance move may lower the
+     * spread or evict a local replica.
+     */
     private boolean freesSpaceForDrain(final Move move) {
         return world.nowNs() - blockedDrainAtNs.getOrDefault(new ChunkTier(move.source, move.tier), -PLAN_NS) < PLAN_NS;
     }
@@ -111,7 +120,7 @@ final class MoveLaw {
         }
     }
 
-    /** The granted ones. */
+    /** Returns the granted moves of a reposition request. */
     private List<Move> decode(final byte[] request, final byte[] reply) {
         final ReserveForRepositionReplyDecoder.ItemsDecoder answers = new ReserveForRepositionReplyDecoder()
                 .wrapAndApplyHeader(new UnsafeBuffer(reply), 0, new MessageHeaderDecoder())
@@ -172,7 +181,10 @@ final class MoveLaw {
         }
     }
 
-    /** The fill of a chunk before the later moves of the command were granted, with so many segments more. */
+    /**
+     * Returns a chunk's fill in percent before the command's {@code later} moves were granted, with {@code more}
+     * segments added (or removed, if negative).
+     */
     private double percent(final int chunk, final Tier tier, final List<Move> later, final int more) {
         final SpaceRow row = server.space(chunk).stream()
                 .filter(each -> each.tier() == tier)
@@ -184,7 +196,7 @@ final class MoveLaw {
         return 100.0 * (row.allocated() - row.prefetched() + (more - arrived) * SEGMENT_BYTES) / row.capacity();
     }
 
-    /** An extent that a move could still give a local replica; null if there is none. */
+    /** Describes an extent that could still gain a local replica by a move, or returns null if there is none. */
     @Nullable
     String remoteExtent(final List<ExtentApplication> ems, final FleetOracle oracle) {
         final List<SpaceRow> space = server.space();
@@ -225,7 +237,7 @@ final class MoveLaw {
     private static boolean couldTake(
             final SpaceRow row, final int node, final ExtentRecord extent, final FleetOracle oracle) {
         final ChunkFacts chunk = oracle.chunk(row.chunk());
-        // The prioritized share is left out of this.
+        // Pinned extents are skipped, because the prioritized share is not modelled here.
         return chunk.node() == node
                 && !extent.isPinned()
                 && 100 * (row.allocated() + SEGMENT_BYTES) <= LOCALITY_PERCENT * row.capacity()

@@ -6,7 +6,7 @@ import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
 import java.util.Arrays;
 
-/** Bytes that must be counted on a chunk, by space class. */
+/** The minimum bytes that the engine must count on one chunk, by space class. */
 final class Needed {
     private final long[] bytes = new long[GrantsUnderWay.CLASSES];
     private final long[] thickOrThin = new long[GrantsUnderWay.CLASSES];
@@ -21,7 +21,10 @@ final class Needed {
         bytes[segment.spaceClass()] += more;
     }
 
-    /** It became thin, and the engine may count it as thick until it is told: in one of the two it must be. */
+    /**
+     * Adds bytes that may be counted as either thick or thin: the segment has become thin, but the engine may not have
+     * been notified yet.
+     */
     void addThickOrThin(final Segment segment, final long more) {
         thickOrThin[segment.spaceClass()] += more;
     }

@@ -16,8 +16,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sessions over a bad network: each stream keeps its order, as Aeron's do; between streams anything goes. Frames are
- * delayed, lost and doubled; whole sessions are cut, and what was under way then is lost or arrives late.
+ * Simulates an unreliable network. Each stream keeps its order, as in Aeron, but there is no order between streams.
+ * Frames are delayed, lost and duplicated. Sessions are dropped, and their frames in flight are then lost or arrive
+ * late.
  */
 final class Network {
     private static final int MAX_FRAME_LENGTH = 8 * 1024;
@@ -35,7 +36,10 @@ final class Network {
         damage = new ReportDamage(world);
     }
 
-    /** While it is reliable, no frame is lost, doubled, pushed back or delayed by more than 80 ms. */
+    /**
+     * Switches reliable mode on or off. In it, no frame is lost, duplicated, back-pressured or delayed by more than 80
+     * ms, except that {@code ReportDamage} still affects space reports.
+     */
     void reliable(final boolean isReliable) {
         reliableSinceNs = isReliable ? Math.min(reliableSinceNs, world.nowNs()) : NEVER;
     }
@@ -54,7 +58,7 @@ final class Network {
         return connection;
     }
 
-    /** All sessions that the server has not closed, oldest first. */
+    /** Returns the sessions that the server has not closed, oldest first. */
     List<Connection> connections() {
         return List.copyOf(connections);
     }
@@ -101,7 +105,10 @@ final class Network {
         }
     }
 
-    /** The client gives up a session; what it sent is lost, or arrives, at times long after what its next session sends. */
+    /**
+     * Drops a session on the client's side. Its frames in flight are lost or still arrive, sometimes long after those
+     * of the client's next session.
+     */
     void cut(final Connection connection) {
         if (connection.isCut()) {
             return;
@@ -124,7 +131,7 @@ final class Network {
         connections.remove(connection);
     }
 
-    /** The server died, and with it every session; it numbers the next ones from the beginning. */
+    /** Closes all sessions after a server crash, and restarts the session IDs from 1. */
     void forgetAll() {
         connections.forEach(Connection::closed);
         connections.clear();
@@ -166,7 +173,10 @@ final class Network {
         return world.between(0, world.chance(200) ? 80 : 8) * NS_PER_MS;
     }
 
-    /** What gives space back, as if it were another command: then nobody can know that it came before. */
+    /**
+     * Returns a copy of a release command with a different correlation ID, so that it cannot be recognised as a
+     * duplicate. Returns other frames unchanged.
+     */
     private static byte[] asAnother(final byte[] frame) {
         final int templateId = Engine.templateId(new UnsafeBuffer(frame), 0, frame.length);
         if (templateId != FreeForAllocationDecoder.TEMPLATE_ID && templateId != FreeForRepositionDecoder.TEMPLATE_ID) {

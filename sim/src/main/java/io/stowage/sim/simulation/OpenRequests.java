@@ -7,9 +7,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Requests of an extent manager whose end is open, with what the engine granted for them. */
+/**
+ * The outstanding reservation requests of one extent manager, with the segments that the engine has granted for them.
+ */
 final class OpenRequests {
-    /** One request: what is asked for, item by item. */
+    /** One outstanding request, with its items and its grants. */
     static final class Request {
         private final List<Asked> items;
         private final List<Segment> moved;
@@ -37,12 +39,12 @@ final class OpenRequests {
             return items;
         }
 
-        /** The segments that are to be moved or rebuilt; none: it is an allocation. */
+        /** Returns the segments to be moved or rebuilt; empty for an allocation. */
         List<Segment> moved() {
             return moved;
         }
 
-        /** The engine was told to forget what it had granted. */
+        /** Returns whether the engine has since discarded this extent manager's grants. */
         boolean isForgotten() {
             return isForgotten;
         }
@@ -64,7 +66,7 @@ final class OpenRequests {
         inFlight.put(correlationId, request);
     }
 
-    /** The request; null: it has ended. */
+    /** Returns the request, or null if it has ended. */
     @Nullable
     Request find(final long correlationId) {
         return inFlight.get(correlationId);
@@ -74,7 +76,7 @@ final class OpenRequests {
         inFlight.values().forEach(each -> each.granted.forEach(consumer));
     }
 
-    /** The engine granted something; it counts from now on if the request has not ended. */
+    /** Counts granted segments as in flight, unless their request has already ended. */
     void granted(final long correlationId, final List<Segment> segments) {
         final Request open = inFlight.get(correlationId);
         if (open != null) {
@@ -83,7 +85,7 @@ final class OpenRequests {
         }
     }
 
-    /** The engine was told to forget all that it granted. */
+    /** Records that the engine has discarded all grants to this extent manager. */
     void forgotten() {
         deferred.values().forEach(segments -> segments.forEach(segment -> segment.forgotten(true)));
         for (final Request open : inFlight.values()) {
@@ -97,7 +99,10 @@ final class OpenRequests {
         deferred.put(correlationId, segments);
     }
 
-    /** The oldest request whose reply waits for a decision; 0: none. */
+    /**
+     * Returns the correlation ID of the oldest request whose grant the application has yet to accept or reject, or 0 if
+     * there is none.
+     */
     long oldestDeferred() {
         return deferred.isEmpty() ? 0 : deferred.keySet().iterator().next();
     }
@@ -107,7 +112,7 @@ final class OpenRequests {
         return segments == null ? List.of() : segments;
     }
 
-    /** A request has ended: nothing is on its way for it any more. */
+    /** Ends a request, so that its grants no longer count as in flight. */
     void end(final long correlationId) {
         final Request ended = inFlight.remove(correlationId);
         if (ended != null) {
@@ -115,7 +120,7 @@ final class OpenRequests {
         }
     }
 
-    /** All have ended, for nobody waits for them any more. */
+    /** Ends all requests, when the client no longer waits for their replies. */
     void endAll() {
         List.copyOf(inFlight.keySet()).forEach(this::end);
         deferred.clear();

@@ -9,14 +9,20 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The operator of a simulated cluster: gives commands as lines of a scenario, straight to the server. */
+/**
+ * The operator of a simulated cluster. It sends random administrative commands, written as scenario lines, directly to
+ * the server.
+ */
 final class Operator {
-    /** Of each kind that needs no reservation, so many may run at a chunk, or in the cluster. */
+    /** The limit on concurrent commands that need no reservation: sinks per chunk, and elevations per cluster. */
     static final int COMMANDS = 4;
 
     private static final String POOL = "second";
     private static final int POOLS = 2;
-    /** Of which two may move at a time: one goes, one comes back. */
+    /**
+     * With five members, one list may change two addresses: one member moves to a new host, and the previous one moves
+     * back.
+     */
     private static final int MEMBERS = 5;
 
     private final World world;
@@ -32,7 +38,10 @@ final class Operator {
         lines = new ScenarioRunner(new Desk(world, server));
     }
 
-    /** Settings that make much happen in little time. */
+    /**
+     * Sets short timeouts and low limits, so that much happens in a short run. Also randomises some settings and
+     * creates a second pool.
+     */
     void configure() {
         config("CHUNK_SESSION_TIMEOUT_MS", 4_000);
         config("RECOVER_DELAY_MS", 9_000);
@@ -50,7 +59,7 @@ final class Operator {
         run("{\"command\":\"createPool\",\"name\":\"" + POOL + "\"}");
     }
 
-    /** Some command that changes what may be granted, or one that must change nothing. */
+    /** Sends a random command: one that changes what may be granted, or one that the engine must refuse. */
     void act() {
         moveMembers();
         final List<Integer> ids = List.copyOf(server.chunks().keySet());
@@ -93,7 +102,10 @@ final class Operator {
         }
     }
 
-    /** Lists that are newer, and now and then one that comes late: it is older than the last, or another one of its generation. */
+    /**
+     * Periodically sends a newer member list, and in between a late one: an older generation, or a different list of
+     * the current generation.
+     */
     private void moveMembers() {
         acts++;
         if (acts % 4 == 0) {
@@ -114,12 +126,15 @@ final class Operator {
         give(Effects.MEMBERS_MOVED, "setMemberList", "\"generation\":" + generation + ",\"members\":[" + members + ']');
     }
 
-    /** Nothing keeps anybody from healing. */
+    /** Lifts all licence limits, so that they cannot prevent convergence. */
     void restore() {
         run("{\"command\":\"setLicence\"}");
     }
 
-    /** A chunk goes for good if it is empty, or stays; or is moved while it is empty. */
+    /**
+     * Picks an outcome for a draining chunk: completes its removal or moves it to a pool, which both need it to be
+     * empty, or cancels the removal.
+     */
     private void endRemoval(final int chunk) {
         final int choice = world.below(100);
         if (choice < 60) {
@@ -152,7 +167,10 @@ final class Operator {
         }
     }
 
-    /** Mostly generous: what is refused for the licence is not refused for space. */
+    /**
+     * Sets a random licence. It is usually generous, because a request that the licence refuses does not exercise the
+     * space limits.
+     */
     private void changeLicence() {
         final int choice = world.below(4);
         final long expiryMs = choice == 0 ? world.timestampMs() + world.between(0, 2_000) : 0;
@@ -164,7 +182,7 @@ final class Operator {
                 "\"maxChunks\":" + chunks + ",\"maxRawBytes\":" + rawBytes + ",\"expiry\":" + expiryMs);
     }
 
-    /** An extent manager is removed while it runs, or after it was shut down; in the end it always comes back. */
+    /** Removes a random extent manager, while it runs or after stopping it. It always reconnects later. */
     private void removeExtentManager() {
         if (!world.allows(Effects.EM_REMOVED)) {
             return;

@@ -8,11 +8,17 @@ import io.stowage.model.space.Settings;
 import io.stowage.model.space.Space;
 import java.util.List;
 
-/** Holds the choice of one segment to the {@link PreferenceRules}. Which candidates were drawn is not seen here, so the load is left out. */
+/**
+ * Checks the chunk chosen for one segment against the {@link PreferenceRules}. The load is not checked, because the
+ * engine's random draw of candidates is not visible here.
+ */
 record PreferenceCheck(PreferenceRules rules, Wanted wanted) {
     private static final double TOO_CLOSE_PPM = 1e-3;
 
-    /** The chosen chunk is one of the best, and the preferred one where that is among them. */
+    /**
+     * Checks that the chosen chunk is among the best feasible ones, and that it is the preferred chunk if the rules
+     * demand that.
+     */
     void check(final List<Chunk> feasible, final Chunk chosen) {
         final Request request = rules.request();
         final List<Chunk> best = rules.best(feasible);
@@ -37,7 +43,10 @@ record PreferenceCheck(PreferenceRules rules, Wanted wanted) {
         }
     }
 
-    /** The engine compares the load of the preferred chunk with its threshold in floating point. */
+    /**
+     * Returns whether the preferred chunk's load is so close to its threshold that the engine's floating-point
+     * comparison could go either way.
+     */
     private boolean isTooCloseToTell(final Chunk preferred) {
         final Space space = rules.request().space(preferred);
         final double loadPpm =

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The stock of a simulated extent manager. It dies with the process. The engine must count each segment like a grant, until it is used or dropped. */
+/**
+ * The prefetched segments of a simulated extent manager, which are lost when its process ends. The engine must count
+ * each one like a grant until it is used or dropped.
+ */
 final class PrefetchedSegments {
     private final World world;
     private final GrantsUnderWay grants;
@@ -31,7 +34,7 @@ final class PrefetchedSegments {
         segments.stream().filter(segment -> !segment.isForgotten()).forEach(consumer);
     }
 
-    /** Moves any segment into the table. This needs no session. */
+    /** Moves a random segment into the extent table. This needs no session. */
     void useAny(final ExtentLedger ledger, final ExtentTable table) {
         final Segment segment = removeAny();
         ledger.usePrefetched(segment.chunk, segment.spaceClass(), segment.bytes);
@@ -50,13 +53,13 @@ final class PrefetchedSegments {
         }
     }
 
-    /** The engine was told to forget them. */
+    /** Marks all segments as no longer counted by the engine. */
     void forgotten() {
         forEachCounted(grants::ended);
         segments.forEach(segment -> segment.forgotten(true));
     }
 
-    /** The process has died. */
+    /** Discards all segments, as a crash of the process does. */
     void clear() {
         forEachCounted(grants::ended);
         segments.clear();

@@ -8,12 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** What a chunk measured at one moment: the used bytes of each thin segment that it had, in the tiers that it tells of. */
+/**
+ * One measurement by a chunk: the tiers that it reports, and the used bytes of each of its thin segments at that
+ * moment.
+ */
 final class Reading {
     private final Set<Tier> told = EnumSet.noneOf(Tier.class);
     private final Map<Segment, Long> used = new LinkedHashMap<>();
 
-    /** A tier that the chunk offers. */
+    /** Adds a tier to those that this measurement reports. */
     void tells(final Tier tier) {
         told.add(tier);
     }
@@ -26,7 +29,7 @@ final class Reading {
         used.put(segment, segment.usedBytes());
     }
 
-    /** Whether it tells of the segment's tier. */
+    /** Returns whether this measurement reports the segment's tier. */
     boolean covers(final Segment segment) {
         return tellsOf(tierOf(segment));
     }
@@ -39,7 +42,10 @@ final class Reading {
         return used.getOrDefault(segment, 0L);
     }
 
-    /** What is known after this reading: of the tiers that it tells nothing of, what an earlier one said. */
+    /**
+     * Returns this measurement merged with an earlier one, which supplies the values for the tiers that this one does
+     * not report.
+     */
     Reading over(final Reading earlier) {
         final Reading known = new Reading();
         known.told.addAll(told);

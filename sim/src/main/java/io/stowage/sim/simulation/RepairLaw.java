@@ -7,7 +7,10 @@ import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** S19: an exception from the application never strands an extent. S22: an extent that cannot be repaired in its tier goes to another that its policy allows. */
+/**
+ * Checks that repairs complete. S19: an exception from the application never leaves an extent stuck. S22: an extent
+ * that cannot be repaired in its tier goes to another tier that its policy allows.
+ */
 final class RepairLaw {
 
     private final World world;
@@ -20,7 +23,10 @@ final class RepairLaw {
         this.ems = ems;
     }
 
-    /** Writes wait only for an operation that is running. */
+    /**
+     * Checks that the keeper blocks writes to an extent only during a copy or conversion, or shortly after a failed
+     * call.
+     */
     void check() {
         for (final ExtentApplication em : ems) {
             for (final ExtentRecord extent : em.table().values()) {
@@ -35,7 +41,7 @@ final class RepairLaw {
         }
     }
 
-    /** A rebuild or drain that is possible but not done; null if there is none. */
+    /** Returns a violation for a rebuild or drain that is possible but not yet done, or null if there is none. */
     @Nullable
     InvariantBroken unrepaired() {
         final FleetOracle oracle = fleet.oracle();

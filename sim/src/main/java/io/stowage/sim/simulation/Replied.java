@@ -9,7 +9,7 @@ import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.ResultCode;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The parts that every reply frame has, read in place. */
+/** Reads common fields, such as the template ID and the result code, from an encoded frame. */
 final class Replied {
     private Replied() {}
 
@@ -17,7 +17,7 @@ final class Replied {
         return new MessageHeaderDecoder().wrap(new UnsafeBuffer(reply), 0).templateId();
     }
 
-    /** All replies begin with their header. */
+    /** Returns the result code of any reply; all replies begin with the same header. */
     static ResultCode result(final byte[] reply) {
         return new ReplyHeaderDecoder()
                 .wrap(new UnsafeBuffer(reply), MessageHeaderDecoder.ENCODED_LENGTH)
@@ -28,7 +28,7 @@ final class Replied {
         return result(reply) == ResultCode.OK;
     }
 
-    /** Whether the answer to a keepalive says that the chunk takes new segments; false for a refusal. */
+    /** Returns whether the reply to a keepalive shows that the chunk may receive new segments; false for a refusal. */
     static boolean saysReady(final byte[] reply) {
         if (templateId(reply) != KeepAliveReplyDecoder.TEMPLATE_ID) {
             return false;

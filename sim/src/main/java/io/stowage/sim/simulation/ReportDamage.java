@@ -8,7 +8,7 @@ import io.stowage.codecs.ReportSpaceRowsEncoder;
 import io.stowage.engine.Limits;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** What happens to the fragments of reports: lost, sent twice, or with a figure that is wrong. */
+/** Injects faults into the fragments of space reports: loss, duplication and corrupted values. */
 final class ReportDamage {
     private static final int FIRST_ROW =
             MessageHeaderDecoder.ENCODED_LENGTH + ReportSpaceRowsDecoder.BLOCK_LENGTH + Integer.BYTES;
@@ -20,7 +20,7 @@ final class ReportDamage {
         this.world = world;
     }
 
-    /** Damages a frame, at times. */
+    /** Occasionally corrupts the frame in place, if it is a fragment of a space report. */
     void damage(final UnsafeBuffer frame) {
         final int templateId = new MessageHeaderDecoder().wrap(frame, 0).templateId();
         if (templateId == ReportSpaceEndDecoder.TEMPLATE_ID) {
@@ -30,12 +30,12 @@ final class ReportDamage {
         }
     }
 
-    /** Whether a fragment is lost. */
+    /** Decides at random whether the frame is lost; false unless it is a report fragment. */
     boolean loses(final UnsafeBuffer frame) {
         return isFragment(frame) && world.strikes("report fragment lost", 15);
     }
 
-    /** Whether a fragment comes twice. */
+    /** Decides at random whether the frame is duplicated; false unless it is a report fragment. */
     boolean repeats(final UnsafeBuffer frame) {
         return isFragment(frame) && world.strikes("report fragment repeated", 15);
     }

@@ -2,12 +2,17 @@ package io.stowage.sim.simulation;
 
 import java.util.concurrent.TimeUnit;
 
-/** When the server must know of a change that has made an extent less safe: after three round trips, if the network works. */
+/**
+ * Decides when the server must have learned of a change that made an extent less safe: after three round trips, if the
+ * network works.
+ */
 final class ReportDeadline {
-    /** A frame takes at most 80 ms, and waits at most a step of 100 ms for its receiver. */
+    /**
+     * Three round trips. Each way, a frame takes at most 80 ms and waits at most one step of 100 ms for its receiver.
+     */
     private static final long ROUND_TRIPS_NS = TimeUnit.MILLISECONDS.toNanos(3 * 2 * 180);
 
-    /** Longer than any frame is delayed, or a lost one awaited. */
+    /** Longer than any frame delay, and than the timeout for a lost frame. */
     private static final long RECOVERY_NS = TimeUnit.SECONDS.toNanos(7);
 
     private final World world;
@@ -18,12 +23,12 @@ final class ReportDeadline {
         this.network = network;
     }
 
-    /** Whether a current report of an extent manager has to account for an extent as it is now. */
+    /** Returns whether the extent manager's current report must by now reflect the extent's latest change. */
     boolean isDue(final ExtentApplication em, final ExtentRecord extent) {
         return world.nowNs() - extent.changedNs() > ROUND_TRIPS_NS && isInformed(em);
     }
 
-    /** Whether an extent manager and the server have been able to reach each other for several seconds. */
+    /** Returns whether the extent manager and the server have been able to reach each other for several seconds. */
     boolean isInformed(final ExtentApplication em) {
         return network.isReliableSince(world.nowNs() - RECOVERY_NS)
                 && em.isConnectedSince(world.nowNs() - 3 * ROUND_TRIPS_NS);

@@ -28,14 +28,20 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** The real engine behind a log that is copied, put back and lost. No twin follows it: it is for {@link DiskSimulation} and {@link SafetySimulation}. */
+/**
+ * A simulated server that runs the real engine on a journal that can be backed up, restored and lost. It serves
+ * {@link DiskSimulation} and {@link SafetySimulation}, and is not compared with the reference model.
+ */
 final class RestorableServer implements ScenarioTarget, ReplySink {
     private static final Limits LIMITS = new Limits(64, 128, 2, 256, SafetySimulation.EMS_MAX, 512, 512, 512);
     private static final long HOST = 0;
     private static final long TICK_INTERVAL_NS = 500_000_000;
     private static final long EPOCH_2020_MS = 1_577_836_800_000L;
 
-    /** More seconds than chunks come new in a history: ids that begin at the clock's seconds are never ahead of it. */
+    /**
+     * The downtime before a restore or a start without state. New chunk IDs then start at the clock's seconds, so it
+     * must last more seconds than a history registers chunks.
+     */
     private static final long OUTAGE_MS = 600_000;
 
     private record Copy(Journal journal, long hash, Set<Integer> removed) {}
@@ -74,7 +80,10 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         return engine;
     }
 
-    /** What the engine says of each chunk; asked anew after every entry but the keepalive of a chunk that is alive already. */
+    /**
+     * Returns each chunk's address and health according to the engine. The result is cached until the next log entry,
+     * other than the keepalive of a chunk that is already alive.
+     */
     List<EngineView.PlaceRow> places() {
         if (places.isEmpty()) {
             places = view.places();
@@ -82,7 +91,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         return places;
     }
 
-    /** The chunks whose removal is in this log, and so can be known to the engine. */
+    /** Returns the mutable set of chunks whose removal is in the current journal, and therefore known to the engine. */
     Set<Integer> removed() {
         return removed;
     }
@@ -91,12 +100,12 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         afterTick = action;
     }
 
-    /** Gets each frame of a session with its reply, whatever the result. */
+    /** Sets the listener that receives each frame from a session together with its reply, whatever the result. */
     void afterReply(final BiConsumer<byte[], byte[]> action) {
         afterReply = action;
     }
 
-    /** Lets time pass, and takes what has arrived. */
+    /** Applies a tick if one is due, and processes the frames that have arrived. */
     void poll() {
         if (world.nowNs() >= nextTickNs) {
             nextTickNs = world.nowNs() + TICK_INTERVAL_NS;
@@ -126,13 +135,16 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         return !copies.isEmpty();
     }
 
-    /** The process starts again on its own directory. */
+    /** Restarts the server from its own journal, and checks that the state is unchanged. */
     void restart() {
         open(engine.stateHash());
         closeSessions();
     }
 
-    /** Any copy is put back: also one that was before, or one of a state that was itself put back or lost. */
+    /**
+     * Restores a random backup. It may have been restored before, or come from a history that a later restore or state
+     * loss discarded.
+     */
     void restore() {
         world.advanceMs(OUTAGE_MS);
         final Copy copy = copies.get(world.below(copies.size()));
@@ -146,7 +158,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         closeSessions();
     }
 
-    /** The state is lost, and started afresh. */
+    /** Discards the journal, and starts the server with an empty state. */
     void lose() {
         world.advanceMs(OUTAGE_MS);
         journal.clear();
@@ -160,7 +172,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         closeSessions();
     }
 
-    /** S6: the whole log gives the state of now, and so do a snapshot and the rest of the log. */
+    /** Checks S6: replaying the whole log gives the current state, and so does a snapshot plus the rest of the log. */
     void checkReplay() {
         final long hash = engine.stateHash();
         open(hash, true);
@@ -276,7 +288,10 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         append(entry(new SessionClosedEncoder()).sessionId(0));
     }
 
-    /** A server adds a random distance, which may repeat ids by a small chance: that is left out. */
+    /**
+     * Returns the first ID for new chunks: the seconds since 2020. A real server adds a random offset, which has a
+     * small chance of repeating IDs; that is not simulated.
+     */
     private long firstNewChunk() {
         return (world.timestampMs() - EPOCH_2020_MS) / 1_000;
     }

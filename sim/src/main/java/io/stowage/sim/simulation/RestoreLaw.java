@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** S26: after a restore, no space is granted until all extent managers have reported. The wait is bounded, and is a finding. */
+/**
+ * Checks S26: after a restore, no space is granted until all extent managers have reported. The wait must be bounded,
+ * and must appear as a health finding.
+ */
 final class RestoreLaw {
-    /** Shorter than some extent managers take to reconnect. */
+    /** The value of {@code RESTORE_WAIT_MS}, deliberately shorter than some extent managers take to reconnect. */
     static final long WAIT_MS = 6_000;
 
-    /** The server measures the wait in ticks. */
+    /** Tolerance, because the server measures the wait in ticks. */
     private static final long TICKS_MS = 1_200;
 
     private static final long NEVER = -1;
@@ -35,7 +38,10 @@ final class RestoreLaw {
         firstContactMs = NEVER;
     }
 
-    /** Whether the server may lack what was granted after its backup. */
+    /**
+     * Returns whether some extent manager has not reported since the restore, so that the server may be missing grants
+     * made after the backup.
+     */
     boolean isOutdated() {
         return !outdated.isEmpty();
     }
@@ -48,7 +54,7 @@ final class RestoreLaw {
         }
     }
 
-    /** The reply to a request for space. */
+    /** Checks the reply to a request for space. */
     void onReply(final byte[] reply) {
         final long waitedMs = firstContactMs == NEVER ? 0 : world.timestampMs() - firstContactMs;
         if (Replied.result(reply) == ResultCode.NOT_READY) {

@@ -72,7 +72,7 @@ final class SafetyFleet {
         hasThinData = world.chance(200);
     }
 
-    /** Registers nodes of one to three chunks, and sets times that make much happen in a minute. */
+    /** Registers nodes of one to three chunks each, and sets short timeouts so that much happens within a minute. */
     void start(final int chunks) {
         set("CHUNK_SESSION_TIMEOUT_MS", 1_500);
         set("RECOVER_DELAY_MS", 2_000);
@@ -102,7 +102,7 @@ final class SafetyFleet {
                     daemon.performanceBytes =
                             isPerformanceScarce && world.chance(850) ? SCARCE_BYTES : daemon.capacityBytes;
                 }
-                // Some join when the data is written already.
+                // Some chunks join only after data has been written.
                 daemon.upAtNs = world.chance(100) ? TimeUnit.SECONDS.toNanos(world.below(30)) : 0;
             }
             moveNode(nodes);
@@ -135,7 +135,7 @@ final class SafetyFleet {
         set("MIN_SPREAD", allowed ? 0 : 1);
     }
 
-    /** Assigns a node to any zone and rack, and to a brick or none. */
+    /** Moves a node to a random zone and rack, and to a random brick or none. */
     void moveNode(final int node) {
         final String zone = "z" + world.below(zones);
         final String rack = "r" + world.below(racks);
@@ -154,7 +154,10 @@ final class SafetyFleet {
         daemons.forEach(daemon -> daemon.domainsInBackup = daemon.domains);
     }
 
-    /** Ten minutes later the server starts on the one backup, with the topology of that time. */
+    /**
+     * Restores the server from its only backup after ten minutes of downtime, and resets the expected topology to that
+     * of the backup.
+     */
     void restore() {
         server.restore();
         oracleAtPosition = -1;
@@ -163,12 +166,12 @@ final class SafetyFleet {
         allowSharedNodes(mayShareNodes);
     }
 
-    /** Whether the daemon of a chunk serves reads and writes. The server learns that later. */
+    /** Returns whether the chunk's daemon really serves reads and writes. The server's view of this lags behind. */
     boolean isUp(final int chunk) {
         return world.nowNs() >= daemons.get(chunk - 1).upAtNs;
     }
 
-    /** Stops a daemon for a while; returns its next incarnation. */
+    /** Stops a chunk's daemon for {@code downMs}, and returns its next incarnation. */
     long restart(final int chunk, final long downMs) {
         final Daemon daemon = daemons.get(chunk - 1);
         daemon.upAtNs = world.nowNs() + TimeUnit.MILLISECONDS.toNanos(downMs);
@@ -180,18 +183,18 @@ final class SafetyFleet {
         daemons.stream().filter(daemon -> rebooted.contains(daemon.node)).forEach(daemon -> restart(daemon.id, downMs));
     }
 
-    /** The keepalives of a daemon are lost for a while, though it serves. */
+    /** Suppresses a daemon's keepalives for a few seconds, while it keeps serving I/O. */
     void silence(final int chunk) {
         daemons.get(chunk - 1).keepAliveAtNs =
                 world.nowNs() + TimeUnit.MILLISECONDS.toNanos(world.between(1_500, 6_000));
     }
 
-    /** From now on, a disk predicts its own failure. */
+    /** Makes the chunk's disk report a SMART failure warning from now on. */
     void reportFailure(final int chunk) {
         daemons.get(chunk - 1).isFailing = true;
     }
 
-    /** The chunks that the server regards as failing. */
+    /** Returns the chunks whose disks the server regards as failing. */
     List<Integer> failingChunks() {
         return queries.disks(true).stream()
                 .filter(disk -> disk.score() == 0)
@@ -199,12 +202,12 @@ final class SafetyFleet {
                 .toList();
     }
 
-    /** The CAPACITY tier of a chunk shrinks to one segment. */
+    /** Shrinks the chunk's CAPACITY tier to the size of one segment. */
     void shrink(final int chunk) {
         daemons.get(chunk - 1).capacityBytes = ExtentRecord.SEGMENT_BYTES;
     }
 
-    /** Whether the topology and the states of the chunks have stayed the same. */
+    /** Returns whether the topology and the chunk states have been unchanged for at least {@code durationNs}. */
     boolean isUnchangedFor(final long durationNs) {
         return world.nowNs() - changedAtNs >= durationNs;
     }
@@ -233,7 +236,7 @@ final class SafetyFleet {
                 final byte[] reply = send(buffer, length, Role.CHUNK).byteArray();
                 daemon.fence = Replied.isOk(reply) ? server.position() : -1;
                 if (Replied.result(reply) == ResultCode.UNKNOWN_CHUNK) {
-                    // A restored server asks where each disk is.
+                    // A restored server requires each disk to register its address again.
                     give(
                             "registerChunk",
                             daemon.address + ",'role':'CHUNK','sender':" + daemon.id + ",'incarnation':"
@@ -243,7 +246,7 @@ final class SafetyFleet {
         }
     }
 
-    /** The oracle for the present state of the server. */
+    /** Returns the oracle for the server's current state. */
     FleetOracle oracle() {
         if (oracleAtPosition == server.position()) {
             return oracle;

@@ -16,34 +16,35 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One history of block stores on the real keeper: random faults, then convergence, then one of the {@link Incidents}. The invariants are in the classes named
- * {@code *Law}, and are listed in {@code docs/internals/simulation.md}.
+ * Simulates one history of block stores that run the real keeper: random faults, then convergence, then one of the
+ * {@link Incidents}. The checks are in the classes whose names end in "Invariant", and are listed in
+ * {@code docs/internals/simulation.md}.
  */
 public final class SafetySimulation implements AutoCloseable {
-    /** Default steps of a history: 48 seconds of virtual time. */
+    /** The default number of steps: 48 seconds of virtual time. */
     public static final int STEPS = 800;
 
     /** Default number of chunks. */
     public static final int CHUNKS = 18;
 
-    /** Most steps: the whole log is kept in memory. */
+    /** The maximum number of steps, limited because the whole log is kept in memory. */
     public static final int STEPS_MAX = 20_000;
 
-    /** Most chunks: they must fit the engine's small tables. */
+    /** The maximum number of chunks, which must fit into the engine's small tables. */
     public static final int CHUNKS_MAX = 40;
 
-    /** Most extent managers, for the same reason. */
+    /** The maximum number of extent managers, which must fit into the engine's small tables. */
     public static final int EMS_MAX = 6;
 
     private static final int OPERATORS_MAX = 4;
     private static final int NETWORK_PHASE_STEPS = 400;
 
-    /** Five minutes; a refused move may wait one for its retry. */
+    /** The steps allowed for convergence: five minutes, because a refused move may wait a minute for its retry. */
     private static final int HEAL_STEPS = 3_000;
 
     private static final long STEP_MAX_MS = 100;
 
-    /** Longer than two plans of balance. */
+    /** How long the converged state must last: longer than two balance periods. */
     private static final long STAYS_HEALED_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final World world;
@@ -93,12 +94,7 @@ public final class SafetySimulation implements AutoCloseable {
         }
     }
 
-    /**
-     * The default history of a seed.
-     *
-     * @param seed of everything that varies.
-     * @return its options.
-     */
+    /** Returns the default options for a seed. */
     public static SimulationOptions options(final long seed) {
         return SimulationOptions.of(seed, STEPS).withFleet(CHUNKS, SimulationOptions.EMS);
     }
@@ -106,8 +102,8 @@ public final class SafetySimulation implements AutoCloseable {
     /**
      * Runs one history.
      *
-     * @param options all but the mistake count.
-     * @return its result; a broken law is a violation in it, not an exception.
+     * @param options the options; the mistake is not supported.
+     * @return the result; a violated invariant is listed there, not thrown.
      */
     public static SimulationResult run(final SimulationOptions options) {
         try (SafetySimulation simulation = new SafetySimulation(options)) {
@@ -141,7 +137,7 @@ public final class SafetySimulation implements AutoCloseable {
         }
         heal();
         new Incidents(world, fleet, ems, this, new StopOperator(world, fleet, stopLaw)).runFor(options.seed());
-        // The default mode replays every history.
+        // A sample is enough, because the simulator's default mode replays every history.
         if (world.chance(250)) {
             server.checkReplay();
         }
@@ -173,7 +169,8 @@ public final class SafetySimulation implements AutoCloseable {
         if (world.strikes("server restarted", 1)) {
             server.restart();
         }
-        // Nothing can be known of an extent manager whose first space report is newer than the backup.
+        // Back up only after all extent managers have reported: a restored server cannot know one whose first space
+        // report is newer than the backup.
         if (!server.hasCopies()
                 && world.chance(2)
                 && fleet.queries.ems().stream()
@@ -205,7 +202,7 @@ public final class SafetySimulation implements AutoCloseable {
         }
     }
 
-    /** 0 ends it. */
+    /** Puts a node into maintenance until the timestamp {@code untilMs}; 0 ends its maintenance. */
     void setMaintenance(final int node, final long untilMs) {
         fleet.give("maintenance", "'node':" + node + ",'on':" + (untilMs != 0) + ",'until':" + untilMs);
         stopLaw.onMaintenance(node, untilMs);
@@ -226,7 +223,10 @@ public final class SafetySimulation implements AutoCloseable {
         }
     }
 
-    /** Runs until a check returns no violation, and throws it if that takes too long. */
+    /**
+     * Runs the simulation until the check returns null. Throws the check's violation if that takes more than five
+     * virtual minutes.
+     */
     void await(final Supplier<@Nullable InvariantBroken> check) {
         for (long waitedMs = 0; ; waitedMs += 1_000) {
             final InvariantBroken violation = check.get();
@@ -251,7 +251,7 @@ public final class SafetySimulation implements AutoCloseable {
         }
         ems.forEach(em -> em.poll(hasWorkload));
         final FleetOracle oracle = fleet.oracle();
-        // It is the most expensive check, and little changes without faults.
+        // The survival check is the most expensive one, and little changes without faults, so it is then only sampled.
         if (!world.isCalm() || world.chance(100)) {
             survivalLaw.check(fleet.queries.safety(), oracle);
         }
@@ -294,7 +294,9 @@ public final class SafetySimulation implements AutoCloseable {
         }
     }
 
-    /** Faults end, and the operators die without a release. */
+    /**
+     * Stops the faults and runs until the cluster has converged. The operators stop without releasing their stop locks.
+     */
     private void heal() {
         world.calm();
         network.reliable(true);

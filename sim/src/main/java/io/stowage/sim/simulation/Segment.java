@@ -6,7 +6,9 @@ import io.stowage.model.space.RowKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One segment of an extent, as an extent manager's table and a chunk's disk have it. Each one is unlike any other. */
+/**
+ * One segment of an extent, shared by an extent manager's table and a chunk's disk. Segments are compared by identity.
+ */
 final class Segment {
     final int chunk;
     private final int width;
@@ -43,12 +45,14 @@ final class Segment {
         isRx = source != null;
     }
 
-    /** The destination of a reposition. */
+    /** Creates the destination segment of a reposition. */
     static Segment destination(final int chunk, final int spaceClass, final long version, final Segment source) {
         return new Segment(chunk, spaceClass, source.width, source.bytes, version, source);
     }
 
-    /** Tells by which number the copy ends, and which chunks are read for it. */
+    /**
+     * Records the number of the reposition that fills this segment, and the chunks that it reads. Returns this segment.
+     */
     Segment runs(final long number, final List<Integer> sources) {
         reposition = number;
         isCounted = true;
@@ -56,12 +60,12 @@ final class Segment {
         return this;
     }
 
-    /** Number of the copy that runs; 0: none that holds slots. */
+    /** Returns the number of the running reposition, or 0 if there is none whose slots the engine counts. */
     long reposition() {
         return isCounted ? number() : 0;
     }
 
-    /** Number of the copy that runs, as its extent manager knows it: also where the engine has forgotten it. */
+    /** Returns the number of the running reposition, even if the engine has forgotten it; 0 if none is running. */
     long number() {
         return isRx ? reposition : 0;
     }
@@ -74,67 +78,80 @@ final class Segment {
         return spaceClass;
     }
 
-    /** How many segments its extent has; 0: it is a temporary replica, and belongs to none for long. */
+    /** Returns the number of segments in this segment's extent, or 0 for a temporary replica. */
     int width() {
         return width;
     }
 
-    /** What it was copied from, or is being; null: it was allocated. */
+    /** Returns the segment from which this one was or is being copied, or null if it was allocated. */
     @Nullable
     Segment source() {
         return source;
     }
 
-    /** Nothing is readable there yet: space is held for a copy that runs. */
+    /** Returns whether this segment is the destination of a running copy: it holds space, but is not yet readable. */
     boolean isRx() {
         return isRx;
     }
 
-    /** The copy is complete. */
+    /** Marks the copy into this segment as complete. */
     void copied() {
         isRx = false;
         isAltered = true;
     }
 
-    /** It leaves the stock for the table, as a change of this space version. Its reservation cannot be given back any more. */
+    /**
+     * Records that this prefetched segment entered the table at the given space version. Its reservation can no longer
+     * be released.
+     */
     void takenFromStock(final long currentVersion) {
         version = currentVersion;
         isAltered = true;
     }
 
-    /** Neither its provision nor what it is was changed since it was granted. */
+    /**
+     * Returns whether the segment is unchanged since its grant: not made thin, filled by a copy, or taken from stock.
+     */
     boolean isAsReserved() {
         return !isAltered;
     }
 
-    /** Its provision changes. */
+    /** Changes the segment's provision from thick to thin. */
     void becomesThin() {
         isAltered = true;
         wasThick = true;
         spaceClass = SpaceClass.of(SpaceClass.tier(spaceClass), Provision.THIN, SpaceClass.priority(spaceClass));
     }
 
-    /** Its provision has changed. */
+    /** Returns whether the segment was converted from thick to thin. */
     boolean wasThick() {
         return wasThick;
     }
 
-    /** Of its reservation; 0: of an earlier incarnation of its extent manager. */
+    /**
+     * Returns the space version of the segment's reservation, or 0 if an earlier incarnation of its extent manager made
+     * it.
+     */
     long version() {
         return version;
     }
 
-    /** Its extent manager starts again: the reservation belongs to the one before. */
+    /** Clears the space version, because the extent manager that reserved the segment has restarted. */
     void belongsToEarlierIncarnation() {
         version = 0;
     }
 
-    /** The engine was told to forget its extent manager, and knows of the segment only after the next report. */
+    /**
+     * Returns whether the engine has discarded its records of the segment's extent manager, and will count the segment
+     * again only after the next report.
+     */
     boolean isForgotten() {
         return isForgotten;
     }
 
-    /** Once forgotten, the slots of a copy are not counted again. */
+    /**
+     * Sets whether the engine has forgotten the segment. Once forgotten, the slots of its copy are never counted again.
+     */
     void forgotten(final boolean isSo) {
         isForgotten = isSo;
         isCounted &= !isSo;
@@ -149,7 +166,7 @@ final class Segment {
                 chunk, SpaceClass.tier(spaceClass), SpaceClass.provision(spaceClass), SpaceClass.priority(spaceClass));
     }
 
-    /** Thin bytes that are really there. */
+    /** Returns the bytes actually written to this thin segment. */
     long usedBytes() {
         return usedBytes;
     }

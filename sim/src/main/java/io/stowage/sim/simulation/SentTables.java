@@ -14,7 +14,10 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 
-/** The table of an extent manager as it was when it sent the last spread report and the last heartbeat that the server has accepted. */
+/**
+ * Keeps copies of an extent manager's table from the moments at which it sent the last spread report, and the last
+ * heartbeat, that the server accepted.
+ */
 final class SentTables {
     private final Map<ByteBuffer, Map<Long, ExtentRecord>> byFrame = new HashMap<>();
     private final Set<ByteBuffer> sentInDoubt = new HashSet<>();
@@ -22,7 +25,7 @@ final class SentTables {
     private Map<Long, ExtentRecord> atReport = Map.of();
     private Map<Long, ExtentRecord> atHeartbeat = Map.of();
 
-    /** A sink that copies the table with each of these frames. */
+    /** Wraps a sink so that the table is copied whenever a spread report or heartbeat is sent. */
     FrameSink record(
             final FrameSink sink, final SortedMap<Long, ExtentRecord> table, final BooleanSupplier mayBeInDoubt) {
         return new FrameSink() {
@@ -56,7 +59,10 @@ final class SentTables {
         }
     }
 
-    /** A keeper that does not know whether a save was stored reports the worse case. */
+    /**
+     * Returns whether the last accepted spread report must match the table exactly. It need not if the keeper was
+     * unsure whether a save was stored, because it then reports the worse case.
+     */
     boolean isReportExact() {
         return isReportExact;
     }

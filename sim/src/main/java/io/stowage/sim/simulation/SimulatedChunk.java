@@ -28,13 +28,16 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A storage daemon: a disk with thin segments that are written to, slow measurements, and the real chunk protocol. */
+/**
+ * A simulated storage daemon that runs the real chunk protocol. Its disk holds thin segments that grow, and measuring
+ * their usage takes time.
+ */
 final class SimulatedChunk implements ChunkListener {
     private static final long NS_PER_MS = 1_000_000;
     private static final ChunkSettings SETTINGS =
             new ChunkSettings(400 * NS_PER_MS, 1_500 * NS_PER_MS, 200 * NS_PER_MS);
 
-    /** Far more keepalives than can be under way. */
+    /** Far more than the number of keepalives that can be in flight. */
     private static final int KEPT_READINGS = 100;
 
     private final World world;
@@ -67,33 +70,33 @@ final class SimulatedChunk implements ChunkListener {
         protocol = newProtocol();
     }
 
-    /** 0 before it is registered. */
+    /** Returns the chunk ID, or 0 before registration. */
     int id() {
         return id;
     }
 
-    /** Whether it has, or had before it was removed, this id. */
+    /** Returns whether this daemon has the chunk ID, or had it before a removal. */
     boolean isOrWas(final int chunk) {
         return ids.contains(chunk);
     }
 
-    /** The highest id that it has or had; 0: none yet. */
+    /** Returns the highest chunk ID that this daemon has ever had, or 0 for none. */
     int highestId() {
         return ids.isEmpty() ? 0 : ids.last();
     }
 
-    /** The engine lost all that this chunk ever told. */
+    /** Records that the engine has lost all measurements of this chunk. */
     void onForgotten() {
         sent.clear();
         applied = new Reading();
     }
 
-    /** The last ack said that it is being removed. */
+    /** Returns whether the last keepalive reply showed that the chunk is being drained. */
     boolean isEvacuated() {
         return isEvacuated;
     }
 
-    /** Its clock jumps; it is monotonic for nobody but itself. */
+    /** Steps this daemon's own clock by {@code millis}, which may be negative. */
     void skew(final long millis) {
         skewNs += millis * NS_PER_MS;
     }
@@ -115,7 +118,7 @@ final class SimulatedChunk implements ChunkListener {
         return connection;
     }
 
-    /** Acks since it came to be. */
+    /** Returns the number of keepalives acknowledged since the simulation began. */
     long acks() {
         return acks;
     }
@@ -147,7 +150,7 @@ final class SimulatedChunk implements ChunkListener {
         protocol.onFrame(new UnsafeBuffer(frame), 0, frame.length, localNs());
     }
 
-    /** The session is lost, what was under way may come late; the next one opens after a while. */
+    /** Drops the session, and reconnects after {@code afterMs}. Frames in flight may still arrive late. */
     void disconnect(final long afterMs) {
         if (connection != null) {
             network.cut(connection);
@@ -157,12 +160,12 @@ final class SimulatedChunk implements ChunkListener {
         reconnectAtNs = world.nowNs() + afterMs * NS_PER_MS;
     }
 
-    /** It comes back at once. */
+    /** Cancels the wait before reconnecting. */
     void hurry() {
         reconnectAtNs = Math.min(reconnectAtNs, world.nowNs());
     }
 
-    /** The daemon dies and starts again: its disk stays, what it had in memory is gone. */
+    /** Crashes the daemon and restarts it after {@code afterMs}. Its disk survives; its state in memory does not. */
     void restart(final long afterMs) {
         disconnect(afterMs);
         incarnation++;
@@ -172,7 +175,7 @@ final class SimulatedChunk implements ChunkListener {
         protocol = newProtocol();
     }
 
-    /** The engine took a keepalive: the space of its reading is what is known from now on. */
+    /** Records that the engine accepted a keepalive, and therefore knows the measurement in it. */
     void onApplied(final long incarnationOfSender, final long correlationId) {
         final Reading reading = sent.get(key(incarnationOfSender, correlationId));
         if (reading == null) {
@@ -181,17 +184,17 @@ final class SimulatedChunk implements ChunkListener {
         applied = reading.over(applied);
     }
 
-    /** Whether the newest measurement that the engine took holds a thin segment. */
+    /** Returns whether the newest measurement that the engine accepted includes the thin segment. */
     boolean hasMeasured(final Segment segment) {
         return applied.holds(segment);
     }
 
-    /** Whether that measurement tells of the segment's tier. */
+    /** Returns whether the newest measurement that the engine accepted reports the segment's tier. */
     boolean measures(final Segment segment) {
         return applied.covers(segment);
     }
 
-    /** What that measurement says of it. */
+    /** Returns the segment's used bytes in the newest measurement that the engine accepted. */
     long measuredBytes(final Segment segment) {
         return applied.usedOf(segment);
     }
@@ -212,7 +215,9 @@ final class SimulatedChunk implements ChunkListener {
         isEvacuated = adminState == AdminState.REMOVING;
     }
 
-    /** A removed chunk stays out, and its daemon starts again with an empty disk in its place. */
+    /**
+     * If the chunk was removed, makes the daemon restart and register as a new chunk. The removed ID is not used again.
+     */
     @Override
     public void onStopped(final ResultCode result, final Reason reason, final long expected, final long found) {
         isRetired = reason == Reason.CHUNK_REMOVED;
@@ -234,7 +239,7 @@ final class SimulatedChunk implements ChunkListener {
         protocol.onConnected(recording(network.sink(opened)));
     }
 
-    /** Between start and completion some time passes; the figures are those of a moment in between. */
+    /** Starts or completes a measurement. It takes a random time, so its values are already old when it completes. */
     private void measure() {
         if (open == null) {
             protocol.startMeasurement(next);

@@ -8,13 +8,14 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
- * Sinks and elevates of an extent manager, which need no reservation. They run on the chunks, so they survive its crashes.
+ * Simulates an extent manager's sink and elevate commands, which need slots but no reservation. They run on the chunks,
+ * so they survive its crashes.
  *
- * <p>Once nobody knows of them any more, because the state was lost, the extent manager was removed, or two processes spoke for it, what it runs may pass what is counted
- * until a new session has told of it.
+ * <p>The engine loses track of them if its state is lost, the extent manager is removed, or two processes use its
+ * identity. More commands may then run than are counted, until a new session has reported them.
  */
 final class SimulatedCommands {
-    /** Slots that extent managers share. */
+    /** Identifies a set of slots that all extent managers share. Chunk 0 means the whole cluster. */
     record Slots(CommandKind kind, int chunk) {}
 
     static final List<Slots> SHARED =
@@ -24,10 +25,13 @@ final class SimulatedCommands {
     private final int[] running = new int[SHARED.size()];
     private final int[] waiting = new int[SHARED.size()];
 
-    /** Of those that run, how many nobody may know of. */
+    /** For each set of slots, how many of the running commands the engine may not know of. */
     private final int[] unknown = new int[SHARED.size()];
 
-    /** Whether what begins there may be unknown too, because it was allowed before. */
+    /**
+     * For each set of slots, whether new commands may also be unknown to the engine, because they use an allowance that
+     * it has forgotten.
+     */
     private final boolean[] isForgotten = new boolean[SHARED.size()];
 
     private boolean isKnown;
@@ -36,7 +40,7 @@ final class SimulatedCommands {
         this.world = world;
     }
 
-    /** Tells a new process what still runs. */
+    /** Loads the commands that are still running into the protocol of a new process. */
     void preload(final ExtentProtocol protocol) {
         for (int i = 0; i < running.length; i++) {
             if (running[i] > 0) {
@@ -46,7 +50,7 @@ final class SimulatedCommands {
         }
     }
 
-    /** Nobody knows what runs, nor what begins before the next session opens. */
+    /** Marks the running commands, and those that start before the next session opens, as unknown to the engine. */
     void forgotten() {
         isKnown = false;
         for (int i = 0; i < running.length; i++) {
@@ -59,7 +63,9 @@ final class SimulatedCommands {
         unknown[i] = running[i];
     }
 
-    /** What ran on chunks that are gone counts no longer. */
+    /**
+     * Marks the commands on chunks that are not in {@code chunks}, and so no longer exist, as unknown to the engine.
+     */
     void endWithout(final Set<Integer> chunks) {
         for (int i = 0; i < running.length; i++) {
             final int chunk = SHARED.get(i).chunk;
@@ -69,7 +75,7 @@ final class SimulatedCommands {
         }
     }
 
-    /** The engine took a new session; this side hears of it later. */
+    /** Records that the engine has accepted a new session. The client learns of it later, in {@link #onSession}. */
     void onKnown() {
         isKnown = true;
     }
@@ -104,7 +110,7 @@ final class SimulatedCommands {
         protocol.wantSlots(slots.kind, slots.chunk, waiting[i]);
     }
 
-    /** All that run are broken off. */
+    /** Aborts all running commands. */
     void stop(final ExtentProtocol protocol) {
         for (int i = 0; i < running.length; i++) {
             for (; running[i] > 0; running[i]--) {
@@ -125,7 +131,7 @@ final class SimulatedCommands {
         return true;
     }
 
-    /** No more may run than are counted. */
+    /** Checks that no more commands run than the engine counts, apart from those that it cannot know of (S4). */
     void check(final int em, final ToIntFunction<Slots> bound) {
         for (int i = 0; i < running.length; i++) {
             final int counted = bound.applyAsInt(SHARED.get(i));

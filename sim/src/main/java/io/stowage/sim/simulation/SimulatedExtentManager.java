@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** An extent manager: a table that survives its crashes, and the real ledger and protocol that do not. */
+/** A simulated extent manager that runs the SDK's real ledger and protocol. Only its extent table survives a crash. */
 final class SimulatedExtentManager implements ExtentListener {
     private static final long NS_PER_MS = 1_000_000;
     private static final int NO_CHUNK = 0;
@@ -38,13 +38,16 @@ final class SimulatedExtentManager implements ExtentListener {
     private final ReserveRequest request = new ReserveRequest();
     private final RepositionRequest reposition = new RepositionRequest();
 
-    /** Numbers of copies that it was told to stop. */
+    /** The numbers of the repositions that the protocol has asked it to stop. */
     private final Set<Long> toStop = new HashSet<>();
 
-    /** Its clock cannot tell when its slots expire: it has not been connected since it started, or since that clock jumped back. */
+    /**
+     * Whether the client cannot know when its slots expire, because it has not connected since it started or since its
+     * clock jumped back.
+     */
     private boolean isUntimed = true;
 
-    /** Its slots expired while it could not know. */
+    /** Whether the slots expired at a time when the client could not know it. */
     private boolean isOverdue;
 
     private long incarnation;
@@ -95,29 +98,29 @@ final class SimulatedExtentManager implements ExtentListener {
         return connection;
     }
 
-    /** The process that does not know yet that another one took its place; null: none. */
+    /** Returns the previous process that is still running, unaware that it was replaced, or null. */
     @Nullable
     Superseded superseded() {
         return superseded;
     }
 
-    /** What its table holds. */
+    /** Returns the segments in the extent table. */
     List<Segment> table() {
         return table.segments();
     }
 
-    /** What it runs without a reservation. */
+    /** Returns the sink and elevate commands, which run without a reservation. */
     SimulatedCommands commands() {
         return commands;
     }
 
-    /** Grants that are still on their way, wait for its decision, or are in stock. */
+    /** Visits the granted segments that are not yet in the table: in flight, deferred or prefetched. */
     void forEachGranted(final Consumer<Segment> consumer) {
         open.forEachGranted(consumer);
         stock.forEachCounted(consumer);
     }
 
-    /** Reports that took effect. */
+    /** Returns the number of space reports that took effect. */
     long reports() {
         return reports;
     }
@@ -126,7 +129,10 @@ final class SimulatedExtentManager implements ExtentListener {
         protocol.reportSpace();
     }
 
-    /** Nothing is under way: no request, no copy, no report, no delta, no decision. */
+    /**
+     * Returns whether the client is ready and has no request, prefetched segment, copy, command, report or delta
+     * outstanding.
+     */
     boolean isQuiet() {
         return protocol.state() == ExtentState.READY
                 && open.isEmpty()
@@ -167,22 +173,25 @@ final class SimulatedExtentManager implements ExtentListener {
         reconnectAtNs = world.nowNs() + afterMs * NS_PER_MS;
     }
 
-    /** It dies: its table stays, ledger and requests are gone, the incarnation rises. */
+    /**
+     * Crashes the process and restarts it with a higher incarnation. The table survives; the ledger and the open
+     * requests are lost.
+     */
     void restart(final long afterMs) {
         disconnect(afterMs);
         incarnation++;
         startAnew();
     }
 
-    /** The same, and its extents were all deleted meanwhile. */
+    /** Like {@link #restart}, but deletes all extents first. */
     void restartEmptied(final long afterMs) {
         table.clear();
         restart(afterMs);
     }
 
     /**
-     * A second process with the same table claims the same incarnation, and the first one goes on for a while: over its old
-     * session, with its own ledger.
+     * Starts a second process with the same table and incarnation. The first one keeps running for a while, with its
+     * old session and its own ledger.
      */
     void supersede() {
         final Connection old = connection;
@@ -199,7 +208,7 @@ final class SimulatedExtentManager implements ExtentListener {
         startAnew();
     }
 
-    /** It comes back at once, alone. */
+    /** Cancels the wait before reconnecting, and ends any superseded process. */
     void hurry() {
         reconnectAtNs = Math.min(reconnectAtNs, world.nowNs());
         if (superseded != null) {
@@ -208,7 +217,7 @@ final class SimulatedExtentManager implements ExtentListener {
         }
     }
 
-    /** Its clock jumps. */
+    /** Steps this client's own clock by {@code millis}, which may be negative. */
     void skew(final long millis) {
         skewNs += millis * NS_PER_MS;
         isUntimed |= millis < 0;
@@ -229,16 +238,22 @@ final class SimulatedExtentManager implements ExtentListener {
         changes = new Changes(world, table, protocol);
     }
 
-    // What the engine did
+    // Notifications from the simulator about the engine's actions
 
-    /** The engine granted something to a request; it counts from now on if the request has not ended. */
+    /**
+     * Counts the segments that the engine granted as in flight, unless their request has ended or belongs to an earlier
+     * incarnation.
+     */
     void onGranted(final long incarnationOfRequest, final long correlationId, final List<Segment> segments) {
         if (incarnationOfRequest == incarnation) {
             open.granted(correlationId, segments);
         }
     }
 
-    /** The engine forgot all that this extent manager has; it knows again what the next report tells. */
+    /**
+     * Records that the engine has discarded all its records of this extent manager. The next space report restores
+     * them.
+     */
     void onForgotten() {
         table.forgotten();
         open.forgotten();
@@ -246,7 +261,7 @@ final class SimulatedExtentManager implements ExtentListener {
         commands.forgotten();
     }
 
-    /** The engine took its slots back. */
+    /** Records that the engine has expired this extent manager's slots. */
     void onExpired() {
         if (isUntimed) {
             isOverdue = true;
@@ -254,26 +269,29 @@ final class SimulatedExtentManager implements ExtentListener {
         }
     }
 
-    /** Whether the engine must count the slots of a copy that runs. */
+    /** Returns whether the engine must still count the slots of a running copy. */
     boolean mustHoldSlots(final Segment copy) {
         return !isOverdue && !toStop.contains(copy.reposition());
     }
 
-    /** The engine knows it again. */
+    /** Records that the engine has accepted a connection from this extent manager. */
     void onKnown() {
         if (superseded == null) {
             commands.onKnown();
         }
     }
 
-    /** A report took effect: if it is of this process, what it covers is known. */
+    /**
+     * Marks the segments that an applied report covers as counted by the engine, if the report came from the current
+     * session.
+     */
     void onReportTaken(final long sessionId, final long version) {
         if (connection != null && connection.sessionId == sessionId) {
             table.reported(version);
         }
     }
 
-    // What the protocol tells
+    // Callbacks from the protocol
 
     @Override
     public ReserveAction onReserved(
@@ -364,7 +382,9 @@ final class SimulatedExtentManager implements ExtentListener {
         world.seen.add("report");
     }
 
-    /** As its table has them; or never, as a client that was built before there was the question. */
+    /**
+     * Returns the extent widths in the table, or 0 if this client simulates an older version that does not report them.
+     */
     @Override
     public long extentWidths() {
         return tellsWidths ? table.widths() : 0;
@@ -392,7 +412,7 @@ final class SimulatedExtentManager implements ExtentListener {
                 "extent manager " + id + " was stopped: " + result + " " + reason + " " + expected + " " + found);
     }
 
-    // Work
+    // Workload
 
     private void work() {
         if (open.oldestDeferred() != 0 && (world.isCalm() || world.chance(150))) {
@@ -470,7 +490,7 @@ final class SimulatedExtentManager implements ExtentListener {
         }
     }
 
-    /** A deferred reply: some locations are taken, the others given back, then its request has ended. */
+    /** Settles a deferred reply: commits a random part of its segments, releases the others, and ends the request. */
     private void decide(final long correlationId) {
         for (final Segment segment : open.takeDeferred(correlationId)) {
             if (world.chance(700)) {

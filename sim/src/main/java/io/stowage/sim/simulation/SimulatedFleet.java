@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The chunks of a simulation, two a node, by their place and by the ids that the engine gave them. */
+/** The simulated storage daemons, two per node. Finds them by chunk ID, and injects their faults. */
 final class SimulatedFleet {
     private static final long GIB = 1L << 30;
 
@@ -42,7 +42,7 @@ final class SimulatedFleet {
         return chunks.get(world.below(chunks.size()));
     }
 
-    /** The highest of these ids and of all that daemons have, or had. */
+    /** Returns the highest chunk ID among {@code known} and all IDs that the daemons have ever had. */
     int highestId(final Set<Integer> known) {
         int highest = 0;
         for (final int id : known) {
@@ -54,17 +54,17 @@ final class SimulatedFleet {
         return highest;
     }
 
-    /** Whether the daemon that has or had this id has another one now: nobody will ever have it again. */
+    /** Returns whether no daemon has this chunk ID any more. Such an ID is never used again. */
     boolean isGone(final int id) {
         return chunks.stream().noneMatch(chunk -> chunk.id() == id);
     }
 
-    /** Whether some daemon was told that it has this id. */
+    /** Returns whether some daemon has ever received this chunk ID. */
     boolean knows(final int id) {
         return chunks.stream().anyMatch(chunk -> chunk.isOrWas(id));
     }
 
-    /** The daemon that has this id, or had it before it was removed. */
+    /** Returns the daemon that has this chunk ID, or had it before a removal. */
     SimulatedChunk chunk(final int id) {
         for (final SimulatedChunk chunk : chunks) {
             if (chunk.isOrWas(id)) {
@@ -78,7 +78,7 @@ final class SimulatedFleet {
         return chunk(id).disk();
     }
 
-    /** What befalls daemons and disks, each kind by its chance. */
+    /** Injects random faults into daemons and disks, each kind with its own probability. */
     void suffer() {
         changeCondition(chunks.get(world.diskRandom.nextInt(chunks.size())).disk(), 3);
         if (world.fault("session cut", 10)) {
@@ -112,7 +112,7 @@ final class SimulatedFleet {
         }
     }
 
-    /** Everybody comes back with all that he has. */
+    /** Makes every daemon reconnect immediately and offer all its tiers again. */
     void recover() {
         for (final SimulatedChunk chunk : chunks) {
             chunk.disk().withdraw(Tier.PERFORMANCE, false);
@@ -120,7 +120,10 @@ final class SimulatedFleet {
         }
     }
 
-    /** A sound disk gets any condition; a poor one is mended, or can no longer be measured. */
+    /**
+     * Changes a disk's condition with a probability of {@code perMille} in 1,000. A healthy disk gets a random defect;
+     * any other recovers or becomes unmeasurable.
+     */
     private void changeCondition(final Disk disk, final int perMille) {
         final DiskCondition[] all = DiskCondition.values();
         final DiskCondition drawn = all[1 + world.diskRandom.nextInt(all.length - 1)];

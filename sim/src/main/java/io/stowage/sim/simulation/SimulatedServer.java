@@ -34,18 +34,21 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The real engine behind a log: entries are recorded, applied, checked against the twin, and answered. */
+/**
+ * The server of a {@code Simulation}. It journals each command, applies it to the real engine, checks the result
+ * against the reference model, and replies.
+ */
 final class SimulatedServer implements AutoCloseable {
     static final long CLUSTER_HIGH = 0x5707_0000_0000_4000L;
     static final long CLUSTER_LOW = 0x8000_0000_0000_0002L;
 
     private static final long HOST = 0;
-    /** That a setting may call one. */
+    /** The shortest gap between entries that the engine can be configured to treat as a pause. */
     private static final long SHORTEST_PAUSE_MS = 100;
 
     private static final long TICK_INTERVAL_NS = 1_000_000_000;
 
-    /** Is told what the engine took. */
+    /** Receives each journaled command together with its reply. */
     interface Observer {
         void onEntry(long sessionId, byte[] frame, byte[] reply);
     }
@@ -98,7 +101,7 @@ final class SimulatedServer implements AutoCloseable {
         view.config().forEach(twin.model()::configure);
     }
 
-    /** The log is lost with all snapshots: the cluster goes on with an empty state, and what its clients know. */
+    /** Discards the log and all snapshots, and restarts with an empty state that the clients must fill again. */
     void lose(final long placementSeed, final int ems, final int firstNewChunk) {
         network.forgetAll();
         heard.clear();
@@ -118,12 +121,12 @@ final class SimulatedServer implements AutoCloseable {
         startAfresh(ems, firstNewChunk);
     }
 
-    /** Segments granted since the simulation began. */
+    /** Returns the number of segments granted since the simulation began. */
     long grants() {
         return grants + twin.grantCheck().grants();
     }
 
-    /** Items refused for limits since the simulation began. */
+    /** Returns the number of request items refused for lack of space or failure domains since the simulation began. */
     long refusals() {
         return refusals + twin.grantCheck().refusals();
     }
@@ -136,7 +139,7 @@ final class SimulatedServer implements AutoCloseable {
         return view;
     }
 
-    /** Extent managers whose slots were taken back since this was last asked. */
+    /** Returns the extent managers whose slots have expired since the previous call. */
     List<Integer> takeExpired() {
         final List<Integer> taken = List.copyOf(expired);
         expired.clear();
@@ -151,15 +154,15 @@ final class SimulatedServer implements AutoCloseable {
         return position;
     }
 
-    /** Every entry so far. */
+    /** Returns all entries of the current log. */
     List<LogEntry> log() {
         return journal.entries();
     }
 
     /**
-     * Takes an entry of another log, at the place where this one ends, with all checks of a command.
+     * Appends and applies an entry from another log, with all the usual checks.
      *
-     * @return the reply; empty for an entry of the host.
+     * @return the reply; empty for an entry written by the server itself.
      */
     byte[] redo(final LogEntry entry) {
         final byte[] frame = new byte[entry.frame().capacity()];
@@ -188,7 +191,10 @@ final class SimulatedServer implements AutoCloseable {
         return ems;
     }
 
-    /** Takes what has arrived, notices lost sessions, lets time pass. */
+    /**
+     * Applies a tick if one is due, processes the frames that have arrived, and closes dropped sessions after a random
+     * delay.
+     */
     void poll() {
         tick();
         for (final Connection connection : network.connections()) {
@@ -205,12 +211,12 @@ final class SimulatedServer implements AutoCloseable {
         }
     }
 
-    /** A command or query of the operator, who sits on the server itself. */
+    /** Executes an operator's command or query, bypassing the network, and returns the reply. */
     byte[] call(final byte[] frame) {
         return Engine.isQuery(templateId(frame)) ? query(frame) : apply(HOST, frame);
     }
 
-    /** What the engine says of each chunk, asked for again only after something that may have changed it. */
+    /** Returns the engine's chunks by ID. The result is cached until an entry may have changed it. */
     Map<Integer, EngineView.ChunkRow> chunks() {
         if (chunks.isEmpty()) {
             chunks = view.chunks();
@@ -219,17 +225,22 @@ final class SimulatedServer implements AutoCloseable {
         return chunks;
     }
 
-    /** What the engine says of each zone, as of then. */
+    /** Returns the engine's zone names by ID, cached together with {@link #chunks}. */
     Map<Integer, String> zones() {
         return chunks().isEmpty() ? Map.of() : zones;
     }
 
-    /** Nobody is refused without need, and the widths of extents are known. */
+    /**
+     * Checks that the engine knows the extent widths, and that the rebuild headroom does not block new data needlessly.
+     */
     void checkHeadroom() {
         headroom.check(chunks());
     }
 
-    /** The cluster existed before, with these extent managers at least, and its state is lost. */
+    /**
+     * Notifies the engine that the cluster has lost its state, and that it must wait for reports from extent managers 1
+     * to {@code ems}.
+     */
     void startAfresh(final int ems, final int firstNewChunk) {
         final StartAfreshEncoder start = new StartAfreshEncoder().wrapAndApplyHeader(hostEntry, 0, messageHeader);
         start.firstNewChunk(firstNewChunk);
@@ -243,15 +254,16 @@ final class SimulatedServer implements AutoCloseable {
         afresh.startedAfresh(owing);
     }
 
-    /** Keeps the state of now, to start from later. */
+    /** Saves a snapshot for later restarts. */
     void snapshot() {
         journal.snapshot(engine);
         world.seen.add("snapshot");
     }
 
     /**
-     * The process dies and starts again: the state comes from a snapshot and the tail of the log, at times from the whole
-     * log, and every session is gone. What it had taken and not yet written is lost; nobody had a reply to it.
+     * Crashes and restarts the server, which closes all sessions. The state is rebuilt from a snapshot and the tail of
+     * the log, or sometimes from the whole log. Commands that were not yet journaled are lost; none of them had been
+     * answered.
      */
     void restart() {
         final long before = engine.stateHash();
@@ -269,7 +281,7 @@ final class SimulatedServer implements AutoCloseable {
         closeSession(0);
     }
 
-    /** The state is the same from wherever it is computed. */
+    /** Checks S6: replaying the whole log, or from any snapshot, gives the current state. */
     void checkReplay() {
         final long expected = engine.stateHash();
         try (Engine fresh = journal.fromZero()) {
@@ -293,7 +305,10 @@ final class SimulatedServer implements AutoCloseable {
         }
     }
 
-    /** Some of what is under way reaches the dying process, which applies it, and dies before it is written. */
+    /**
+     * Simulates a torn journal tail: applies a few frames in flight to the engine that is about to crash, without
+     * journaling them.
+     */
     private void takeUnwritten() {
         final int most = 1 + world.below(6);
         int taken = 0;
@@ -320,8 +335,8 @@ final class SimulatedServer implements AutoCloseable {
     }
 
     /**
-     * A command that must be refused. It may have been noted that its sender lives, once; to say it again at the same moment
-     * changes nothing at all.
+     * Applies an invalid command twice, and checks that it is refused both times. The first attempt may record that the
+     * sender is alive; the second must not change the state at all.
      */
     void refuse(final byte[] frame) {
         requireRefused(apply(HOST, frame), frame);
@@ -331,7 +346,7 @@ final class SimulatedServer implements AutoCloseable {
         world.touched.addAll(chunks().keySet());
     }
 
-    /** A frame that cannot be read. */
+    /** Applies a malformed frame, and checks that it is refused without changing the state. */
     void refuseBroken(final byte[] frame) {
         final long hashBefore = engine.stateHash();
         append(HOST, frame);
@@ -391,7 +406,10 @@ final class SimulatedServer implements AutoCloseable {
         return answer;
     }
 
-    /** As a server does it: who was heard is told before the next tick. */
+    /**
+     * Tries to answer a keepalive without a log entry, as a real server does, and returns whether that worked. Such
+     * chunks are logged together before the next tick.
+     */
     private boolean isAnsweredQuietly(final long sessionId, final byte[] frame) {
         reply = null;
         final int chunk = engine.answerQuietly(sessionId, new UnsafeBuffer(frame), 0, frame.length, sink);
@@ -416,7 +434,7 @@ final class SimulatedServer implements AutoCloseable {
     }
 
     private void requireUnchanged(final long hashBefore, final byte[] frame) {
-        // Any entry may tell that the clock was set, or that nobody wrote for long.
+        // Even a refused entry changes the state if its timestamp reveals a clock step or a pause.
         if (!toldOfAPause && engine.stateHash() != hashBefore) {
             throw new InvariantBroken(
                     "S7",
@@ -425,14 +443,17 @@ final class SimulatedServer implements AutoCloseable {
         }
     }
 
-    /** Whether the check of a command has to know in which pools the chunks were, and which took segments. */
+    /** Returns whether checking this kind of command needs the chunks' pools and states from before it was applied. */
     private static boolean goesByChunks(final int templateId) {
         return templateId == ReportSpaceEndDecoder.TEMPLATE_ID
                 || templateId == ReserveForAllocationDecoder.TEMPLATE_ID
                 || templateId == ReserveForRepositionDecoder.TEMPLATE_ID;
     }
 
-    /** Reservations, reports and deltas change no state of a chunk; nor does a keepalive of one that was ready and still is. */
+    /**
+     * Invalidates the cached chunks, unless the command cannot have changed them: a reservation, report or delta, or
+     * the keepalive of a chunk that was ready and still is.
+     */
     private void forgetChunksAfter(final byte[] frame, final byte[] answer) {
         final int templateId = templateId(frame);
         final boolean isAboutSpace =
@@ -461,7 +482,7 @@ final class SimulatedServer implements AutoCloseable {
         }
         journal.append(position, world.timestampMs(), sessionId, entry);
         reply = null;
-        engine.speculate(); // as a server does that has time; a replay never does
+        engine.speculate(); // as an idle server does; a replay never does
         expiry.before(engine, frame);
         engine.onEntry(position, world.timestampMs(), sessionId, entry, 0, frame.length, sink);
         for (final int em : expiry.after(engine, twin.model().settings(), world.timestampMs(), frame, reply)) {

@@ -18,11 +18,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run: steps of work and faults, then calm until everything has healed.
+ * Runs one history in the simulator's default mode: steps of workload and faults, then a fault-free phase until the
+ * state has converged.
  *
- * <p>After every step: the engine counts no less than what is there (S1), grants keep limits (S2) and hard rules (S5), and
- * every term is that of the naive twin; at intervals the engine's own sums (S9). Stale and foreign commands change nothing
- * (S7). At the end: what the engine says is exactly what is there (S3), and the log gives the same state again (S6).
+ * <p>Every step checks that the engine counts no less than the real usage (S1), that grants obey the limits (S2) and
+ * hard rules (S5), that stale and foreign commands change nothing (S7), and that every accounting term equals the
+ * reference model's. The engine's sums (S9) are checked periodically. At the end, the engine's totals must equal the
+ * real usage (S3), and replaying the log must give the same state (S6).
  */
 public final class Simulation implements AutoCloseable {
     private static final int VERIFY_INTERVAL = 50;
@@ -61,12 +63,12 @@ public final class Simulation implements AutoCloseable {
         truth = new Truth(fleet, ems, grants);
     }
 
-    /** Runs one simulation: what came of it; a broken invariant is a violation in it, not an exception. */
+    /** Runs one simulation and returns its result. A violated invariant is listed in the result, not thrown. */
     public static SimulationResult run(final SimulationOptions options) {
         return record(options).result();
     }
 
-    /** Runs one simulation and keeps what the engine took. */
+    /** Runs one simulation, and returns its result together with the engine's log. */
     public static RecordedRun record(final SimulationOptions options) {
         try (Simulation simulation = new Simulation(options)) {
             final List<String> violations = violations(
@@ -94,7 +96,7 @@ public final class Simulation implements AutoCloseable {
         }
     }
 
-    /** An exception that nobody should have thrown is a violation like any other, and where it comes from is all there is. */
+    /** Formats an unexpected exception as a violation, with only the top frame of its stack trace. */
     static String exception(final RuntimeException thrown) {
         final StackTraceElement[] trace = thrown.getStackTrace();
         return "exception: " + thrown + (trace.length == 0 ? "" : " at " + trace[0]);
@@ -115,7 +117,10 @@ public final class Simulation implements AutoCloseable {
         }
     }
 
-    /** No more faults and no new work; everybody reports and keeps alive. */
+    /**
+     * Stops faults and new work, waits for reports and keepalives from all clients, and checks that the state has
+     * converged (S3).
+     */
     private void heal() {
         world.calm();
         operator.restore();
@@ -173,7 +178,7 @@ public final class Simulation implements AutoCloseable {
         }
     }
 
-    /** The chunks that this step may have changed, in the engine or in truth. */
+    /** Checks the chunks whose accounting or real usage this step may have changed. */
     private void checkTouched() {
         for (final int chunk : world.touched.take()) {
             final List<EngineView.SpaceRow> rows = server.view().space(chunk);
@@ -182,7 +187,7 @@ public final class Simulation implements AutoCloseable {
         }
     }
 
-    /** All chunks, and every sum anew: of the engine, of the model, of the truth. */
+    /** Checks all chunks, and recomputes every sum in the engine, the reference model and the ground truth. */
     private void checkAll() {
         server.engine().verify();
         server.twin().model().verify();
@@ -263,7 +268,7 @@ public final class Simulation implements AutoCloseable {
         }
     }
 
-    /** Stowage knows nothing any more; its clients know what they have, and chunks what they are called. */
+    /** Makes the server lose its whole state. The extent managers keep their tables, and the chunks keep their IDs. */
     private void loseState() {
         server.lose(
                 world.between(1, Long.MAX_VALUE - 1),
@@ -281,7 +286,7 @@ public final class Simulation implements AutoCloseable {
         return world.chance(150) ? world.between(3_000, 15_000) : world.between(0, 500);
     }
 
-    /** What the engine took becomes known to those whom it concerns. */
+    /** Updates the simulator's records of the affected client after the engine has applied a command. */
     private void onEntry(final long sessionId, final byte[] frame, final byte[] reply) {
         final UnsafeBuffer buffer = new UnsafeBuffer(frame);
         final int replied = Replied.templateId(reply);

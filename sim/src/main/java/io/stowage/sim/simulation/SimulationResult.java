@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * What came of a simulation.
+ * The outcome of one simulation.
  *
- * @param seed       it ran with.
- * @param steps      that ran before all healed, or before the first violation.
- * @param faults     how often each kind of fault was injected.
- * @param seen       how often each thing of interest happened.
- * @param grants     segments that the engine granted.
- * @param violations of the invariants; empty: none.
- * @param stateHash  of the engine at the end.
+ * @param seed the seed that it ran with.
+ * @param steps the number of steps run before the convergence phase or the first violation.
+ * @param faults how often each kind of fault was injected.
+ * @param seen how often each notable event occurred.
+ * @param grants the number of segments that the engine granted.
+ * @param violations the invariant violations; empty if there were none.
+ * @param stateHash the engine's final state hash.
  */
 public record SimulationResult(
         long seed,

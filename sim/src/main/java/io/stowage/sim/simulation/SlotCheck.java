@@ -10,8 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * No extent manager ever runs a copy for which the engine does not count a slot at each end (S4). Held copy by copy, for the sums of all hide nearly every fault.
- * One that was silent for too long must have been told to stop by then, or be told as soon as it is back.
+ * Checks S4: for every running copy, the engine counts a slot at the destination and at each source. Copies are checked
+ * one by one, because totals hide nearly every bug. An extent manager whose slots have expired must already have been
+ * asked to stop its copies, or be asked as soon as it reconnects.
  */
 final class SlotCheck {
     /** A reposition as the engine counts it. */
@@ -30,7 +31,10 @@ final class SlotCheck {
         }
     }
 
-    /** The same for commands without a reservation: each extent manager runs at most as many as are counted for it. */
+    /**
+     * Checks the commands that need no reservation: the allowances stay within the limit, and no extent manager runs
+     * more than the engine counts for it.
+     */
     static void checkCommands(
             final Engine engine, final List<SimulatedExtentManager> ems, final Set<Integer> chunks, final int limit) {
         final Map<String, Integer> bounds = new HashMap<>();
@@ -63,7 +67,7 @@ final class SlotCheck {
         }
     }
 
-    /** Nothing runs any more, and so nothing holds a slot. */
+    /** Checks that no reposition holds a slot after convergence. */
     static void checkHealed(final Engine engine) {
         final Map<Long, Held> held = held(engine);
         if (!held.isEmpty()) {

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A copy is granted only with enough to read from: its own segment, one replica, or k shards. Data is never called lost while enough of it is on chunks that are not. */
+/**
+ * Checks that a copy is granted only if it has enough readable sources: the segment itself, one replica, or k shards.
+ * Also checks that data is never reported as lost while enough of its segments are on chunks that are not lost.
+ */
 final class SourceCheck {
     private SourceCheck() {}
 

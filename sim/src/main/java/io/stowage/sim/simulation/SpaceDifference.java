@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Where engine and model disagree on the space of a chunk.
+ * A difference between the engine's and the reference model's accounting for one tier of a chunk.
  *
- * @param expected by the model, bytes by the name of the term in a space view: those that differ.
+ * @param expected the model's bytes for each term that differs, keyed by the term's name in the space query's reply.
  */
 public record SpaceDifference(int chunk, Tier tier, Map<String, Long> expected) {
     static SpaceDifference of(final EngineView.SpaceRow row, final Terms normal, final Terms prioritized) {

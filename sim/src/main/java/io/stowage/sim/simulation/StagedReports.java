@@ -9,7 +9,7 @@ import io.stowage.model.space.RowKey;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Reports that are arriving, as far as the engine took their rows. */
+/** Collects the rows that the engine has accepted of each unfinished space report. */
 final class StagedReports {
     private static final class Staged {
         private final Map<RowKey, Amount> rows = new HashMap<>();
@@ -46,7 +46,7 @@ final class StagedReports {
         }
     }
 
-    /** All rows of a report that took effect; it must be whole. */
+    /** Returns all rows of a report that the engine has applied, after checking its row count and checksum. */
     Map<RowKey, Amount> end(final ReportSpaceEndDecoder end) {
         final int em = (int) end.header().sender();
         final Staged staged = byEm.getOrDefault(em, new Staged());

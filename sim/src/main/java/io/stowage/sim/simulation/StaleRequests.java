@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Requests of a space version that a report has ended: a session keeps its order, so that no honest client is ever late,
- * but the engine must not rely on it.
+ * Builds requests with a space version that a report has already superseded. Sessions keep their order, so no correct
+ * client sends such a request, but the engine must not rely on that.
  */
 final class StaleRequests {
     private static final int BUFFER_LENGTH = 256;
@@ -29,12 +29,12 @@ final class StaleRequests {
         reported.remove(em);
     }
 
-    /** Whether an extent manager has a version that is over. */
+    /** Returns whether the extent manager has a superseded space version. */
     boolean knows(final int em) {
         return reported.getOrDefault(em, 0L) > 1;
     }
 
-    /** A reservation under the version before that of the last report. */
+    /** Returns a reservation request with the version before that of the last report. */
     byte[] reservation(final int em, final long incarnation) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
         final ReserveForAllocationWriter writer = new ReserveForAllocationWriter();
@@ -43,7 +43,7 @@ final class StaleRequests {
         return frame(buffer, writer.encodedLength());
     }
 
-    /** The begin of a report of the version that is in force already. */
+    /** Returns a {@code ReportSpaceBegin} that repeats the version of the last report. */
     byte[] report(final int em, final long incarnation) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
         final ReportSpaceBeginEncoder encoder = new ReportSpaceBeginEncoder();

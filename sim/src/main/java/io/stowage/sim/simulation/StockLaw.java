@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** S20: a prefetched placement is one that the server would grant now. S21: no allocation waits while a stock could serve it. */
+/**
+ * Checks prefetching. S20: a prefetched placement is one that the server would grant now. S21: no allocation waits
+ * while a prefetched placement could serve it.
+ */
 final class StockLaw {
-    /** A keeper that can reach the server has checked its stock by then. */
+    /** The time after a change within which a connected keeper must have rechecked its prefetched placements. */
     static final long RECHECK_MS = 4_000;
 
     private static final long LONGEST_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
@@ -23,7 +26,7 @@ final class StockLaw {
     private final List<ExtentApplication> ems;
     private final ReportDeadline deadline;
 
-    /** Since when a stock could have served a request. */
+    /** For each waiting request, the time since which a prefetched placement has been available for it. */
     private final IdentityHashMap<Request, Long> inStockSinceNs = new IdentityHashMap<>();
 
     StockLaw(
@@ -37,7 +40,7 @@ final class StockLaw {
         this.deadline = deadline;
     }
 
-    /** After each step. */
+    /** Checks the placements just taken from stock, and the waiting allocations. Called after each step. */
     void check() {
         for (final ExtentApplication em : ems) {
             if (!em.fromStock.isEmpty()
@@ -104,7 +107,10 @@ final class StockLaw {
         }
     }
 
-    /** Whether one node is large enough for a segment of every extent that fits. */
+    /**
+     * Returns whether the largest node may be a critical host: large enough to hold a segment of every extent that
+     * still fits.
+     */
     private static boolean mayHaveCriticalHost(
             final ExtentKind kind, final List<SpaceRow> rows, final FleetOracle oracle) {
         final Map<Integer, Long> sizeByNode = new HashMap<>();

@@ -15,27 +15,30 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** S14: no stop check says yes wrongly, at most one yes is held, a held yes stays true, and a hold leaves no maintenance behind. */
+/**
+ * Checks S14: no stop check wrongly approves a stop, at most one approval is held at a time, a held approval stays
+ * valid, and a hold leaves no node in maintenance when it ends.
+ */
 final class StopLaw {
-    /** After this time without a request, a hold that got no yes is undone. */
+    /** A hold that has not been approved is undone after this long without a request. */
     static final long UNCONFIRMED_MS = 35_000;
 
-    /** What has expired ends with the next tick. */
+    /** Tolerance, because expired maintenance ends only with the next tick. */
     private static final long TICK_MS = 700;
 
     private record ExtentOf(int em, long extent) {}
 
-    /** The nodes that the lock keeps in maintenance. */
+    /** The expected state of a stop lock that keeps nodes in maintenance. */
     private static final class Hold {
         private final long owner;
         private final Set<Integer> nodes;
         private boolean isConfirmed;
         private long untilMs;
 
-        /** The faults that the last yes knew of; -1 for an extent to which it does not apply. */
+        /** Each extent's fault count as known at the last approval; -1 if the approval does not cover the extent. */
         private final Map<ExtentOf, Integer> knownFaults = new HashMap<>();
 
-        /** The other chunks that have been in service since that yes. */
+        /** The chunks that have been in service at some time since the last approval. */
         private final Set<Integer> served = new HashSet<>();
 
         private Hold(final long owner, final Set<Integer> nodes) {
@@ -48,7 +51,7 @@ final class StopLaw {
     private final List<ExtentApplication> ems;
     private final ReportDeadline deadline;
 
-    /** The end of the maintenance that operators have set themselves, by node. */
+    /** For each node, the end time of maintenance that an operator set directly, not through a hold. */
     private final Map<Integer, Long> ownMaintenance = new HashMap<>();
 
     private @Nullable Hold hold;
@@ -59,7 +62,7 @@ final class StopLaw {
         this.deadline = deadline;
     }
 
-    /** An operator has set the maintenance of a node until a time, or has ended it with 0. */
+    /** Records that an operator has put a node into maintenance until {@code untilMs}, or ended its maintenance (0). */
     void onMaintenance(final int node, final long untilMs) {
         ownMaintenance.put(node, untilMs);
         if (hold != null && untilMs == 0) {
@@ -68,7 +71,7 @@ final class StopLaw {
         }
     }
 
-    /** The server has carried out a request. */
+    /** Checks the result of a stop request that the server accepted, and updates the expected hold. */
     void onResult(
             final StopRequest request, final Set<Integer> nodes, final StopResult result, final FleetOracle oracle) {
         final boolean isYes = result.answer() == StopAnswer.YES;
@@ -147,7 +150,10 @@ final class StopLaw {
         return some.isConfirmed && world.timestampMs() < some.untilMs;
     }
 
-    /** After each step. */
+    /**
+     * Checks that exactly the expected nodes are in maintenance, and that a held approval is still valid. Called after
+     * each step.
+     */
     void check(final FleetOracle oracle) {
         final long nowMs = world.timestampMs();
         for (final ChunkFacts chunk : oracle.chunks()) {
@@ -167,7 +173,9 @@ final class StopLaw {
         }
     }
 
-    /** A fault ends the promise only for the extents that it hits. */
+    /**
+     * Checks that no extent depends on the held nodes. Only extents that a fault has hit since the approval are exempt.
+     */
     private void checkHeld(final Hold confirmed, final FleetOracle oracle) {
         for (final ChunkFacts chunk : oracle.chunks()) {
             if (chunk.isInService()) {

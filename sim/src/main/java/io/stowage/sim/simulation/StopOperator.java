@@ -12,7 +12,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An operator who checks, locks and holds sets of nodes through the SDK, reboots what is held, and releases it or dies. */
+/**
+ * A simulated operator that runs stop checks, locks and holds on random sets of nodes through the SDK. It may reboot
+ * the held nodes, and then releases the lock or crashes.
+ */
 final class StopOperator {
     private static final List<StopMode> MODES =
             List.of(StopMode.CHECK, StopMode.CHECK, StopMode.LOCK, StopMode.HOLD, StopMode.HOLD, StopMode.HOLD);
@@ -23,7 +26,10 @@ final class StopOperator {
     private long owner;
     private @Nullable StopRequest request;
 
-    /** The level and the path of the domain that the request names; no path without one. */
+    /**
+     * The level of the failure domain that the request names. Its path is in {@code domain}, which is empty if the
+     * request names none.
+     */
     private int level;
 
     private String domain = "";

@@ -8,8 +8,8 @@ import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A process of an extent manager that another one with the same incarnation has replaced, and that does not know it yet:
- * it reports, it gives back what it is granted, over its own older session.
+ * An extent manager process that keeps running, unaware that another process with the same incarnation has replaced it.
+ * It sends reports over its old session, and releases whatever it is granted.
  */
 final class Superseded implements ExtentListener {
     private static final long LIFE_NS = 3_000_000_000L;
@@ -33,7 +33,10 @@ final class Superseded implements ExtentListener {
         return connection;
     }
 
-    /** Goes on; true once it has noticed, or has died. */
+    /**
+     * Polls the process. Returns true once it has ended, because it was fenced, lost its session or reached the end of
+     * its lifetime.
+     */
     boolean poll() {
         final boolean isOver = world.nowNs() >= endsAtNs
                 || protocol.state() == ExtentState.STOPPED

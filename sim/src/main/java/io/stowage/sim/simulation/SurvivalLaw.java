@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** S13: no survival claim exceeds the truth. */
+/** Checks S13: the server never claims that extents survive more failures than they really do. */
 final class SurvivalLaw {
     private final World world;
     private final List<ExtentApplication> ems;

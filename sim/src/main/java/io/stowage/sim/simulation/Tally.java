@@ -3,7 +3,7 @@ package io.stowage.sim.simulation;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Counts by name. */
+/** A set of named counters. */
 final class Tally {
     private final SortedMap<String, Long> counts = new TreeMap<>();
 

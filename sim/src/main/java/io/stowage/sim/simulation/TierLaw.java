@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** S17: the modes of each pool follow its own fill, elevating and pinning keep to their limits, and both layouts of a conversion count as used. */
+/**
+ * Checks S17: the modes of each pool follow its own fill, elevating and pinning stay within their limits, and both
+ * layouts of a conversion count as used.
+ */
 final class TierLaw {
     private static final int SLOW_PERCENT = 30;
     private static final int NORMAL_PERCENT = 60;
@@ -35,7 +38,10 @@ final class TierLaw {
     private final World world;
     private final BlockingQueries server;
 
-    /** The pools that left out a chunk at the last tick. Their limit for elevating is as of that tick. */
+    /**
+     * The pools that have had a lost or draining chunk since the last tick. Their limit for elevating is not checked,
+     * because the engine computed it at that tick.
+     */
     private final Set<Integer> reducedPools = new HashSet<>();
 
     private final Map<Integer, Long> fastAtNs = new HashMap<>();
@@ -69,7 +75,7 @@ final class TierLaw {
         }
     }
 
-    /** The mode that a pool must at least be in. */
+    /** Returns the lowest sink mode that is acceptable at the pool's fill. */
     static DrainMode leastMode(final PoolTiersRow pool, final long usableBytes) {
         final double unpinned =
                 percent(pool.performanceAllocatedBytes() - pool.pinnedBytes(), usableBytes - pool.pinnedBytes());
@@ -87,7 +93,7 @@ final class TierLaw {
                 .forEach(chunk -> reducedPools.add(chunk.pool()));
     }
 
-    /** A granted request for one extent. */
+    /** Checks a granted allocation of one extent against the rules for pinning, elevating and reclassifying. */
     void onAllocation(final byte[] request, final byte[] reply, final FleetOracle oracle) {
         final ReserveForAllocationDecoder.ItemsDecoder item = new ReserveForAllocationDecoder()
                 .wrapAndApplyHeader(new UnsafeBuffer(request), 0, new MessageHeaderDecoder())
@@ -123,7 +129,7 @@ final class TierLaw {
         require(2 * pinned <= row.capacity(), "more than half of chunk " + row.chunk() + " is pinned");
     }
 
-    /** After each step. */
+    /** Checks that the server counts all space that the keepers hold. Called after each step. */
     void check(final List<ExtentApplication> ems) {
         if (++steps % STEPS_PER_CHECK != 0
                 && ems.stream().allMatch(em -> em.changes.isEmpty() && em.fromStock.isEmpty())) {

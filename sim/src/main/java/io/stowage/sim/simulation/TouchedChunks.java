@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 
-/** The chunks of which something may have changed since they were checked last, the engine's view or the truth. */
+/** The chunks whose accounting or real usage may have changed since they were last checked. */
 final class TouchedChunks {
     private final TreeSet<Integer> ids = new TreeSet<>();
 
@@ -16,7 +16,7 @@ final class TouchedChunks {
         ids.addAll(chunks);
     }
 
-    /** All of them by id; none is touched afterwards. */
+    /** Returns the chunk IDs in ascending order, and clears the set. */
     List<Integer> take() {
         final List<Integer> taken = List.copyOf(ids);
         ids.clear();

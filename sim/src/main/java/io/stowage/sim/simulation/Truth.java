@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What is really there: tables, grants on their way, measured bytes. Held against what the engine says. */
+/** Compares the engine's accounting with the real usage: extent tables, grants in flight and measured thin bytes. */
 final class Truth {
     private static final Priority[] PRIORITIES = {Priority.NORMAL, Priority.PRIORITIZED};
 
@@ -23,12 +23,12 @@ final class Truth {
         this.grants = grants;
     }
 
-    /** S1 of one chunk: the engine counts at least what is there, thick and thin each. */
+    /** Checks S1 for one chunk: the engine counts at least the real usage, for both thick and thin space. */
     void checkNeverUnderCounted(final int chunk, final List<EngineView.SpaceRow> rows) {
         checkNeverUnderCounted(chunk, neededOn(chunk), rows);
     }
 
-    /** S1 of all chunks, with everything computed anew from the tables. */
+    /** Checks S1 for all chunks, recomputing the real usage from the extent tables. */
     void checkNeverUnderCounted(final Map<Integer, List<EngineView.SpaceRow>> rowsOfChunks) {
         final Map<Integer, Needed> needed = new HashMap<>();
         for (final SimulatedExtentManager em : ems) {
@@ -62,8 +62,8 @@ final class Truth {
     }
 
     /**
-     * Adds what must be counted of a segment: nothing of one that the engine was told to forget, the nominal size before the
-     * chunk has measured it once, what was measured from then on.
+     * Adds the bytes that the engine must count for a segment: none if the engine has forgotten it, the measured bytes
+     * if it is thin and has been measured, and otherwise its nominal size.
      */
     private void add(final Needed needed, final Segment segment) {
         if (segment.isForgotten()) {
@@ -73,7 +73,7 @@ final class Truth {
                 && !segment.isRx()
                 && fleet.chunk(segment.chunk).hasMeasured(segment);
         final long bytes = isMeasured ? fleet.chunk(segment.chunk).measuredBytes(segment) : segment.bytes;
-        // Where a tier is not measured any more, the engine knows of its segments what the reports say.
+        // If a tier is no longer measured, the engine knows its segments only from space reports.
         final boolean isKnownThin = isMeasured && fleet.chunk(segment.chunk).measures(segment);
         if (segment.wasThick() && !isKnownThin) {
             needed.addThickOrThin(segment, bytes);
@@ -106,7 +106,7 @@ final class Truth {
         }
     }
 
-    /** S3: after all have healed the engine says exactly what is there, and nothing is pending. */
+    /** Checks S3: after convergence, the engine's accounting equals the real usage, and nothing is pending. */
     void checkHealed(final Map<Integer, List<EngineView.SpaceRow>> rowsOfChunks) {
         final Map<RowKey, Long> nominal = new HashMap<>();
         final Map<RowKey, Long> used = new HashMap<>();

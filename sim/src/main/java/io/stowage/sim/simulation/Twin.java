@@ -47,7 +47,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the naive model what the engine took, and holds the engine's terms against the model's. */
+/**
+ * Feeds the commands that the engine accepted to the reference model, and compares the accounting terms of the two.
+ * Differences are reported under the check name "twin".
+ */
 final class Twin {
     private static final Priority[] PRIORITIES = {Priority.NORMAL, Priority.PRIORITIZED};
 
@@ -79,7 +82,7 @@ final class Twin {
         return grantCheck;
     }
 
-    /** The engine applied an entry and answered it. */
+    /** Checks a command that the engine has answered, and applies its effect to the model. */
     void onApplied(
             final long position,
             final long timestampMs,
@@ -109,7 +112,10 @@ final class Twin {
         }
     }
 
-    /** A delta or give-back that was taken before: the sender numbers its commands, so that no two are the same. */
+    /**
+     * Returns whether the frame duplicates a delta or release that was already applied. Senders number their commands,
+     * so distinct commands never have equal frames.
+     */
     private boolean isRepeat(final int templateId, final byte[] frame) {
         return switch (templateId) {
             case FreeForAllocationDecoder.TEMPLATE_ID,
@@ -190,7 +196,7 @@ final class Twin {
         }
     }
 
-    /** Widths that a report tells; none: it does not tell, as by a client that knows nothing of it. */
+    /** Returns the extent widths that a report lists; empty if the client does not report widths. */
     private static Set<Integer> told(final ReportSpaceEndDecoder end) {
         final Set<Integer> told = new TreeSet<>();
         for (int width = 1; width < Long.SIZE && end.widths() != ReportSpaceEndDecoder.widthsNullValue(); width++) {
@@ -201,7 +207,7 @@ final class Twin {
         return told;
     }
 
-    /** Tiers of pools in which rows stand. */
+    /** Returns, for each pool ID, the tiers in which the report has rows. */
     private static Map<Integer, Set<Tier>> held(
             final Set<RowKey> rows, final Map<Integer, EngineView.ChunkRow> chunks) {
         final Map<Integer, Set<Tier>> held = new TreeMap<>();
@@ -244,7 +250,7 @@ final class Twin {
         }
     }
 
-    /** Every term of a chunk, by tier and priority, is that of the model. */
+    /** Checks that every accounting term of a chunk, by tier and priority, equals the model's. */
     void compare(final int chunk, final List<EngineView.SpaceRow> rows) {
         for (final Tier tier : EngineView.TIERS) {
             for (final Priority priority : PRIORITIES) {
@@ -296,7 +302,7 @@ final class Twin {
         }
     }
 
-    /** What the licence does not cover is as if it were not there. */
+    /** Applies a keepalive to the model, ignoring capacity that the licence does not cover. */
     private void onKeepAlive(final long position, final KeepAliveDecoder keepAlive, final ResultCode result) {
         final int chunk = (int) keepAlive.chunk();
         final long fence = keepAlive.fence();

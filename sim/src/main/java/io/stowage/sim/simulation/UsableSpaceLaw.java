@@ -9,11 +9,13 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/** S23: the modes follow the usable space, which is found here by placing extents until no more fit. */
+/**
+ * Checks S23: a pool's sink mode follows its usable space, which this class finds by placing extents until no more fit.
+ */
 final class UsableSpaceLaw {
     private UsableSpaceLaw() {}
 
-    /** After each tick. */
+    /** Checks the sink mode of each pool that has unpinned data in its PERFORMANCE tier. Called after each tick. */
     static void check(final SafetyFleet fleet) {
         for (final PoolTiersRow pool : fleet.queries.poolTiers()) {
             if (pool.performanceAllocatedBytes() > pool.pinnedBytes()) {
@@ -51,7 +53,7 @@ final class UsableSpaceLaw {
             return Long.MAX_VALUE;
         }
         final int width = Long.SIZE - 1 - Long.numberOfLeadingZeros(placeableWidths);
-        // One more for the remainder, which smaller segments could use.
+        // Count one extra extent for the remainder, which smaller segments could use.
         long extents = 1;
         for (; free[free.length - width] > 0; extents++) {
             for (int i = free.length - width; i < free.length; i++) {

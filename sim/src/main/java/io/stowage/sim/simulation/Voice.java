@@ -7,7 +7,10 @@ import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
 
-/** Hands on what a protocol tells: to its extent manager, until another process takes its place. */
+/**
+ * Forwards a protocol's callbacks to a replaceable listener, so that they can be redirected when its process is
+ * superseded.
+ */
 final class Voice implements ExtentListener {
     private ExtentListener listener;
 

@@ -7,11 +7,11 @@ import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
 
-/** The volumes of an {@link ExtentApplication}, whose policies change. */
+/** The volumes of an {@link ExtentApplication}, with policies that change at random. */
 final class Volumes {
     private static final int COUNT = 4;
 
-    /** Segments and data shards. The first one has no redundancy. */
+    /** The redundancy schemes, as pairs of width and data shards (0 for replication). The first has no redundancy. */
     private static final int[][] CODES = {{1, 0}, {2, 0}, {2, 0}, {3, 0}, {3, 0}, {4, 0}, {3, 2}, {4, 2}, {6, 4}};
 
     private final World world;
@@ -36,12 +36,12 @@ final class Volumes {
         return policies[volumeOf(extent)];
     }
 
-    /** When the kinds or the zone of its policy last changed. */
+    /** Returns when the kinds or the preferred zone in the extent's policy last changed. */
     long changedAtNs(final long extent) {
         return changedAtNs[volumeOf(extent)];
     }
 
-    /** One volume at a time is read constantly. */
+    /** Returns whether the extent belongs to the one volume that is currently read all the time. */
     boolean isHot(final long extent) {
         return volumeOf(extent) == hot;
     }
@@ -69,7 +69,7 @@ final class Volumes {
         }
     }
 
-    /** The extents of all tiered volumes must sink. */
+    /** Removes the PERFORMANCE kind from all tiered policies, so that their extents must sink. */
     void keepOnlyCapacityKinds() {
         for (int volume = 0; volume < COUNT; volume++) {
             final ExtentPolicy was = policies[volume];

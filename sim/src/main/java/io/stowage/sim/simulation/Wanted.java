@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** An item of a request for space, out of its buffer: segments of one extent, or the destination of a reposition. */
+/** A decoded item of a request for space: either segments to allocate, or the destination of a reposition. */
 record Wanted(
         RowKey anywhere,
         int segments,
@@ -64,7 +64,10 @@ record Wanted(
                 existing);
     }
 
-    /** In the pool of the segment that is replaced, away from the others of its extent. */
+    /**
+     * Decodes a reposition item. Its destination must be in the pool of the replaced segment, and apart from that
+     * segment's siblings.
+     */
     static Wanted of(
             final ReserveForRepositionDecoder.ItemsDecoder item,
             final boolean recovers,
@@ -79,7 +82,7 @@ record Wanted(
         final boolean isThere = existing.removeIf(chunk -> chunk == replaced);
         final List<Integer> excluded = new ArrayList<>();
         item.exclude().forEach(chunk -> excluded.add((int) chunk.chunk()));
-        // What is rebuilt may stand where it was, if it can stand nowhere else: the disk may be a new one.
+        // As a last resort, a segment may be rebuilt on its former chunk, whose disk may have been replaced.
         final int formerPlace = recovers && !isThere && !excluded.contains(replaced) ? replaced : 0;
         excluded.add(replaced);
         final EngineView.ChunkRow known = chunks.containsKey(replaced) || existing.isEmpty()
@@ -104,12 +107,18 @@ record Wanted(
                 existing);
     }
 
-    /** New data leaves the rebuild headroom alone; what protects data, or moves it, need not. */
+    /**
+     * Returns whether the item must leave the rebuild headroom free. New data must; temporary replicas and repositions
+     * need not.
+     */
     boolean leavesHeadroom() {
         return !protects && !isRx;
     }
 
-    /** What the rules of placement are asked for each extent, with the zone by its number there. */
+    /**
+     * Converts the item to the placement model's request for one extent. The zone is the model's number of the
+     * preferred zone, or 0 for none.
+     */
     Request request(final long segmentBytes, final int zone) {
         return new Request(
                 pool,
@@ -126,7 +135,7 @@ record Wanted(
                 existing);
     }
 
-    /** Segments that the extent has with these. */
+    /** Returns the extent's width once the requested segments are added. */
     int afterwards() {
         return existing.size() + segments;
     }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Follows where nodes stand, by what the engine took. */
+/** Updates the topology model from the commands that the engine accepted. */
 final class Whereabouts {
     private final TopologyModel model = new TopologyModel();
     private final Map<Integer, Integer> nodeOfChunk = new TreeMap<>();
@@ -68,7 +68,7 @@ final class Whereabouts {
         }
     }
 
-    /** The engine knows the same zones. */
+    /** Checks that the engine's zone names equal the model's. */
     void requireZones(final Collection<String> found) {
         final Set<String> names = new HashSet<>(found);
         if (!names.equals(model.zones())) {

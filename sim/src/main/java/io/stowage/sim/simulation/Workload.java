@@ -14,13 +14,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** What extent managers ask for: a bit of everything, more than there is. */
+/**
+ * Generates the extent managers' random requests. They mix many request options, and deliberately ask for more space
+ * than exists.
+ */
 final class Workload {
     private static final long NS_PER_MS = 1_000_000;
     private static final long MIB = 1L << 20;
     private static final int MAX_ITEMS = 3;
 
-    /** That the operator makes; it has the chunks that he moves there. */
+    /** The ID of the pool that the simulated operator creates and moves chunks into. */
     private static final int SECOND_POOL = 2;
 
     private final World world;
@@ -47,12 +50,12 @@ final class Workload {
                 .maxRowsPerMessage(4);
     }
 
-    /** How likely a segment is dropped: the more, the fuller the table. */
+    /** Returns the probability, in 1,000, of deleting a segment in one step. It rises with the size of the table. */
     int dropPerMille(final int segments) {
         return Math.min(900, 100 + 500 * segments / comfortableSegments);
     }
 
-    /** Fills a request; returns what each item asks for. */
+    /** Fills an allocation request with random items, and returns a summary of each. */
     List<Asked> fill(final ReserveRequest request, final List<Segment> table) {
         final List<Asked> items = new ArrayList<>();
         for (int left = 1 + world.below(MAX_ITEMS); left > 0; left--) {
@@ -65,7 +68,7 @@ final class Workload {
         return items;
     }
 
-    /** Fills a request to move or rebuild segments; returns them. */
+    /** Fills a request to move or rebuild random segments, and returns those segments. */
     List<Segment> fill(final RepositionRequest request, final ExtentTable table) {
         request.clear(world.chance(500) ? RepositionKind.MIGRATE : RepositionKind.RECOVER);
         final List<Segment> moved = new ArrayList<>();
@@ -97,7 +100,7 @@ final class Workload {
         }
     }
 
-    /** Returns how many segments the extent has then. */
+    /** Adds a random item, and returns the resulting width of its extents, or 0 for temporary replicas. */
     private int fillItem(final ReserveRequest request, final int spaceClass, final List<Segment> table) {
         final boolean isNew = world.chance(850);
         int width;
@@ -138,7 +141,7 @@ final class Workload {
         return isNew ? width : 0;
     }
 
-    /** Seldom one that there is not. */
+    /** Returns a random zone ID, occasionally one that does not exist. */
     private int anyZone() {
         final List<Integer> known = List.copyOf(zones.get());
         return known.isEmpty() || world.chance(50) ? 60_000 : known.get(world.below(known.size()));

@@ -3,9 +3,12 @@ package io.stowage.sim.simulation;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** What everybody in a simulation shares: time, chance, and the counts. */
+/**
+ * The state that all parts of a simulation share: virtual time, seeded randomness, and the counters of faults and
+ * events.
+ */
 final class World {
-    /** Of the log's clock when the simulation starts: 2026-01-01, milliseconds. */
+    /** The log's clock at the start of a simulation: 2026-01-01, in epoch milliseconds. */
     private static final long START_MS = 1_767_225_600_000L;
 
     private static final long NS_PER_MS = 1_000_000;
@@ -15,7 +18,7 @@ final class World {
     final TouchedChunks touched = new TouchedChunks();
     private final SplittableRandom random;
 
-    /** Draws the conditions of disks, so that leaving them out changes nothing else. */
+    /** A separate generator for disk conditions, so that disabling them does not shift the other random draws. */
     final SplittableRandom diskRandom;
 
     private final Mistake mistake;
@@ -35,12 +38,12 @@ final class World {
         return nowNs;
     }
 
-    /** By the clock of the log, which may be set. */
+    /** Returns the wall-clock time used for log entries, in epoch milliseconds. It may jump; see {@link #setClock}. */
     long timestampMs() {
         return START_MS + aheadMs + nowNs / NS_PER_MS;
     }
 
-    /** Sets the log's clock. */
+    /** Steps the log's clock by setting its offset from virtual time. */
     void setClock(final long newAheadMs) {
         aheadMs = newAheadMs;
     }
@@ -49,17 +52,20 @@ final class World {
         nowNs += millis * NS_PER_MS;
     }
 
-    /** Whether something happens whose chance is so many in a thousand. */
+    /** Returns true with a probability of {@code perMille} in 1,000. */
     boolean chance(final int perMille) {
         return random.nextInt(1000) < perMille;
     }
 
-    /** The same for a kind of fault; none happens any more once all is to heal, nor those that were switched off. */
+    /**
+     * Decides whether a fault occurs, with a probability of {@code perMille} in 1,000, without counting it. Always
+     * false if that kind is disabled or faults have been stopped.
+     */
     boolean fault(final String kind, final int perMille) {
         return chance(perMille) && !calm && !without.contains(kind);
     }
 
-    /** The same, and it is counted. */
+    /** Like {@link #fault}, but also counts the fault if it occurs. */
     boolean strikes(final String kind, final int perMille) {
         final boolean struck = fault(kind, perMille);
         if (struck) {
@@ -68,7 +74,7 @@ final class World {
         return struck;
     }
 
-    /** Whether a kind of fault may happen now. */
+    /** Returns whether a kind of fault is currently enabled. */
     boolean allows(final String kind) {
         return !calm && !without.contains(kind);
     }
@@ -81,7 +87,7 @@ final class World {
         return random.nextLong(low, high + 1);
     }
 
-    /** No more faults. */
+    /** Stops all random faults, so that the state can converge. */
     void calm() {
         calm = true;
     }

@@ -1,9 +1,9 @@
 /**
- * The deterministic simulator: the real engine, codecs and client protocols in one thread, in virtual time, over a network
- * that delays, drops, duplicates and cuts. One seed, one history.
+ * The deterministic simulator. It runs the real engine, codecs and client protocols on one thread, in virtual time,
+ * over a network that delays, loses and duplicates frames and drops sessions. A seed always gives the same history.
  *
- * <p>{@link io.stowage.sim.simulation.Simulation} is the way in. After every step the invariants are checked against the
- * truth of the simulated tables and disks, and against the naive twin of {@code io.stowage.model}.
+ * <p>Start with {@link io.stowage.sim.simulation.Simulation}. After every step, the invariants are checked against the
+ * simulated extent tables and disks, and against the reference model in {@code io.stowage.model}.
  */
 @NullMarked
 package io.stowage.sim.simulation;

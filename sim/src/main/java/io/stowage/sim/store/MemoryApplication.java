@@ -33,7 +33,7 @@ public class MemoryApplication {
         return Objects.requireNonNull(table.extent(id));
     }
 
-    /** The chunks on which a write would succeed. */
+    /** Returns the chunks on which a write to the extent would succeed. */
     public List<Integer> writableChunks(final Extent extent) {
         final List<Integer> current = extent.currentChunks();
         return disks.all.values().stream()
@@ -43,7 +43,10 @@ public class MemoryApplication {
                 .toList();
     }
 
-    /** Does not wait for copies. The caller marks the other segments as stale. */
+    /**
+     * Writes a new generation of an extent to the given chunks, without waiting for running copies. The caller must
+     * mark the other segments as stale.
+     */
     public void writeTo(final long id, final List<Integer> chunks) throws IOException {
         final Extent before = extent(id);
         final Extent after = before.withGeneration(++lastGeneration);
@@ -55,7 +58,7 @@ public class MemoryApplication {
         written.put(id, after.generation());
     }
 
-    /** How many current segments of an extent have its last write. */
+    /** Returns how many of the extent's segments are not stale and contain its last acknowledged write. */
     public long goodSegments(final Extent extent) {
         final long generation = written.getOrDefault(extent.id(), 0L);
         long good = 0;
@@ -68,7 +71,7 @@ public class MemoryApplication {
         return good;
     }
 
-    /** The segments on running disks that are not current in the table. */
+    /** Returns the segments on running disks that the table does not list, or lists as stale. */
     public List<Name> orphans() {
         final List<Name> orphans = new ArrayList<>();
         for (final Disk disk : disks.all.values()) {

@@ -16,16 +16,19 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Disks whose calls take effect a while after they were made, and are answered a while after that. A segment's data is its generation. */
+/**
+ * In-memory disks with random latency: each call takes effect after a delay, and completes after another. A segment's
+ * data is represented by its generation number.
+ */
 public class MemoryDisks implements Disks {
-    /** A segment's file. */
+    /** Identifies a segment's file by its extent and the chunk ID under which it was written. */
     public record Name(long extent, int chunk) {}
 
-    /** A disk with its daemon. */
+    /** The state of one disk and its storage daemon, which tests change directly. */
     public static final class Disk {
         public final Map<Name, Long> files = new HashMap<>();
 
-        /** Those in the PERFORMANCE tier. */
+        /** The generation of each segment file in the PERFORMANCE tier. */
         public final Map<Name, Long> fastFiles = new HashMap<>();
 
         public int chunk;
@@ -36,10 +39,10 @@ public class MemoryDisks implements Disks {
         public boolean reportsFailure;
         public long bytes = 200 * Store.MIB;
 
-        /** The size of its PERFORMANCE tier; 0: it has none. */
+        /** The size of the PERFORMANCE tier, or 0 if the disk has none. */
         public long fastBytes;
 
-        /** What it measures of thin data beyond that of its segments. */
+        /** Thin bytes that the daemon reports in addition to those of its segments. */
         public long thinDriftBytes;
 
         public Map<Name, Long> files(final Tier tier) {
@@ -61,7 +64,7 @@ public class MemoryDisks implements Disks {
 
     private record Step(long atMs, Runnable action) {}
 
-    /** By port. */
+    /** All disks, by port. */
     public final Map<Integer, Disk> all = new TreeMap<>();
 
     public final List<Copy> copies = new ArrayList<>();
@@ -69,7 +72,7 @@ public class MemoryDisks implements Disks {
     public int listings;
     public int longestMs = 300;
 
-    /** Deletions take effect, and copies are answered, so much later still. */
+    /** An extra delay before deletions take effect and before copies complete. */
     public int lateMs;
 
     private final Random random;
@@ -97,7 +100,7 @@ public class MemoryDisks implements Disks {
         due.forEach(step -> step.action.run());
     }
 
-    /** The caller was killed: nothing of it arrives any more. */
+    /** Discards all pending calls, as when the calling process is killed. */
     public void forgetCalls() {
         steps.clear();
     }
@@ -132,7 +135,8 @@ public class MemoryDisks implements Disks {
     public CompletableFuture<?> delete(final Chunk chunk, final Tier tier, final long extent) {
         return pause(lateMs)
                 .thenCompose(_ -> later(() -> {
-                    // Whatever id it was written under: only the keeper's care stands between a mistake and the data.
+                    // Deletes the file whatever chunk ID it was written under, so that a wrong deletion by the keeper
+                    // does lose data.
                     deletions += reach(chunk).files(tier).keySet().removeIf(name -> name.extent == extent) ? 1 : 0;
                     return true;
                 }));

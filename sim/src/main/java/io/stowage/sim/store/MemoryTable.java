@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** An application's table. What was only raised is lost with a restart. */
+/** An in-memory extent table. Generations that were raised but not saved are lost in a simulated restart. */
 public class MemoryTable implements ExtentTable {
     public final Set<Long> deleted = new HashSet<>();
     public boolean isFull;

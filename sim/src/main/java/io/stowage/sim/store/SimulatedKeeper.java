@@ -27,7 +27,8 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link ExtentKeeper} whose session and clock belong to the simulator, with its table and disks in memory.  Methods without a comment are those of {@link ExtentKeeper}.
+ * An {@link ExtentKeeper} that uses the simulator's network and clock, with its table and disks in memory. Methods
+ * without a comment behave like those of {@link ExtentKeeper}.
  */
 public final class SimulatedKeeper {
     private final TieredMemoryDisks disks;
@@ -36,7 +37,10 @@ public final class SimulatedKeeper {
     private @Nullable Keeper keeper;
     private @Nullable ExtentProtocol protocol;
 
-    /** The port of each chunk must be its id. Intervals are short enough for everything to happen within a minute. */
+    /**
+     * Creates the table and one disk for each chunk, whose port must equal its ID. The keeper's intervals are shortened
+     * so that all its background work happens within a minute.
+     */
     public SimulatedKeeper(final long seed, final int chunks, final NanoClock clock) {
         this.clock = clock;
         disks = new TieredMemoryDisks(new Random(seed));
@@ -55,24 +59,27 @@ public final class SimulatedKeeper {
         settings.maxPrefetchedBytes = Long.MAX_VALUE;
     }
 
-    /** The table, without faults. */
+    /** Returns the underlying table, without fault injection. */
     public ExtentTable table() {
         return application.table;
     }
 
-    /** The disks, without faults. */
+    /** Returns the underlying disks, without fault injection. */
     public TieredDisks disks() {
         return disks;
     }
 
-    /** Sets the options of the next process. */
+    /** Sets the keeper's options for the next {@link #start}. */
     public void configure(final boolean balances, final int maxPrefetchedExtents, final Consumer<Chunk> chunkListener) {
         application.settings.balances = balances;
         application.settings.maxPrefetchedExtents = maxPrefetchedExtents;
         application.settings.chunkListener = chunkListener;
     }
 
-    /** Kills the process, if any, and starts another that reaches {@link #table} and {@link #disks} through these wrappers. */
+    /**
+     * Kills the simulated process, if any, and starts a new one that accesses {@link #table} and {@link #disks} through
+     * the given wrappers.
+     */
     public void start(
             final ExtentTable wrappedTable,
             final Disks wrappedDisks,
@@ -86,7 +93,7 @@ public final class SimulatedKeeper {
         keeper.attach(protocol);
     }
 
-    /** The protocol of the running process, to be connected to a network. */
+    /** Returns the protocol of the running process, which the caller connects to a network. */
     public ExtentProtocol protocol() {
         return Objects.requireNonNull(protocol);
     }
@@ -125,7 +132,7 @@ public final class SimulatedKeeper {
         return keeper().policyStatus();
     }
 
-    /** Whether a placement of either kind of a policy is in stock. */
+    /** Returns whether a prefetched placement is available for either of the policy's extent kinds. */
     public boolean hasStock(final ExtentPolicy policy) {
         return keeper().stocks().stream()
                 .anyMatch(stock -> stock.extents() > 0
@@ -135,26 +142,27 @@ public final class SimulatedKeeper {
                         && (stock.kind().dataShards() > 0 || stock.attachedNode() == policy.attachedNode()));
     }
 
-    /** The size of the prefetched segments of a space class on a chunk. */
+    /** Returns the bytes of the prefetched segments of a space class on a chunk. */
     public long prefetchedBytes(final int chunk, final int spaceClass) {
         return keeper().ledger().prefetchedBytes(chunk, spaceClass);
     }
 
-    /** Carries out the disk operations that are due. */
+    /** Updates which disks are up, and runs the disk operations that are due. */
     public void runDisks(final IntPredicate isUp) {
         disks.all.values().forEach(disk -> disk.isUp = isUp.test(disk.chunk));
         disks.run(TimeUnit.NANOSECONDS.toMillis(clock.nanoTime()));
     }
 
-    /** A future that completes after a time, unless the process is killed first. */
+    /** Returns a future that completes after {@code ms} of virtual time, unless the process is killed first. */
     public CompletableFuture<?> delay(final int ms) {
         return disks.pause(ms);
     }
 
     /**
-     * Writes to an extent, unless too few of its segments can be written. The others become stale.
+     * Writes to an extent, and marks the segments that miss the write as stale. Does nothing if too few segments are
+     * writable.
      *
-     * @param missedChunk a chunk that the write does not reach; 0: none.
+     * @param missedChunk a chunk that the write does not reach, or 0 for none.
      */
     public void write(final long id, final int missedChunk) throws IOException {
         final Extent extent = application.extent(id);
@@ -171,7 +179,9 @@ public final class SimulatedKeeper {
         }
     }
 
-    /** Erases a written segment from its disk; false if that alone might lose the extent. */
+    /**
+     * Erases a written segment from its disk, unless that could lose the extent's data. Returns whether it was erased.
+     */
     public boolean wipe(final long id, final int chunk) {
         final Extent extent = application.extent(id);
         return extent.generation() > 0
@@ -180,12 +190,12 @@ public final class SimulatedKeeper {
                 && disks.of(chunk).files(extent.kind().tier()).remove(new Name(id, chunk)) != null;
     }
 
-    /** How many current segments of an extent have its last acknowledged write. */
+    /** Returns how many of the extent's segments are not stale and contain its last acknowledged write. */
     public long goodSegments(final long id) {
         return application.goodSegments(application.extent(id));
     }
 
-    /** The extents that have a segment on a running disk that is not current in the table. */
+    /** Returns the extent ID of each segment on a running disk that the table does not list, or lists as stale. */
     public List<Long> extentsWithOrphans() {
         return application.orphans().stream().map(Name::extent).sorted().toList();
     }

@@ -59,7 +59,10 @@ import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A block store in one thread, on a clock of its own: the real engine, protocol and keeper, with table and disks in memory. Each disk is a node, unless one is named. */
+/**
+ * A single-threaded block store in virtual time, for scripted tests: the real engine, protocol and keeper, with the
+ * table and disks in memory. Each disk is on its own node unless a node is given.
+ */
 public final class Store extends MemoryApplication implements AutoCloseable, FrameSink, LocalEngine.Observer {
     public static final long MIB = 1 << 20;
     public static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
@@ -77,35 +80,35 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     public final List<Chunk> heard = new ArrayList<>();
     public final Sender operator = new Sender(Role.OPERATOR, 0, 1, 1);
 
-    /** What each disk measures of its thin segments. */
+    /** The thin bytes that every disk reports as used, regardless of its segments. */
     public long thinUsedBytes;
 
-    /** And so much more for each segment that it has. */
+    /** The thin bytes that a disk additionally reports for each segment in its CAPACITY tier. */
     public long thinBytesPerSegment;
 
-    /** Where disks stand that register from now on. */
+    /** The rack of the disks that register from now on; likewise {@code zone} and {@code pool}. */
     public String rack = "r";
 
     public String zone = "z";
 
     public String pool = "";
 
-    /** The size of their PERFORMANCE tier. */
+    /** The size of the PERFORMANCE tier of the disks that register from now on. */
     public long fastBytes;
 
-    /** Until then no frame of the keeper reaches the server. */
+    /** The keeper's frames are held back from the server until this time. */
     public long delayedUntilNs;
 
-    /** Sees the frames of the keeper's session, and may change them. */
+    /** Intercepts the frames of the keeper's session, and may change them. */
     public Tap tap = new Tap() {};
 
-    /** Segments for which a reposition was asked, counted with each request. */
+    /** The number of reposition items that the keeper has requested, including retries. */
     public long askedRepositions;
 
-    /** Those of them that were for balance. */
+    /** The number of requested reposition items that were for balance. */
     public long askedForBalance;
 
-    /** Replies to reservations come as from a server of 0.2. */
+    /** Whether allocation replies imitate a 0.2 server, which gives no reason for a refusal. */
     public boolean tellsNoReason;
 
     public LocalEngine server;
@@ -152,7 +155,6 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     }
 
     // The server and the disks
-    // ----------------------------------------------------------------------------------------------------
 
     private LocalEngine newServer() {
         final LocalEngine started = new LocalEngine(new Engine(Limits.small(), RulesLevel.NEWEST), 1_000_000 + nowMs)
@@ -163,7 +165,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         return started;
     }
 
-    /** The server has lost its state, and knows no disk until it {@link #register}s. */
+    /** Replaces the server with an empty one, which knows no disk until {@link #register} is called for it. */
     public void loseState() {
         disconnect();
         server.close();
@@ -172,7 +174,9 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         connect();
     }
 
-    /** The server is killed, and comes back with its state after a while. */
+    /**
+     * Kills the server, and restarts it with the same state after {@code awayMs}. The keeper keeps running meanwhile.
+     */
     public void restartServer(final long awayMs) {
         disconnect();
         final ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
@@ -210,7 +214,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         return register(port, node);
     }
 
-    /** The disk at a port gets whatever id is next. */
+    /** Registers the disk at a port, on its own node, and stores the chunk ID that the server assigns. */
     public Disk register(final int port) {
         return register(port, port);
     }
@@ -249,7 +253,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         }
     }
 
-    /** Corrects the location of the node of a chunk. */
+    /** Moves a chunk's node to another zone and rack. Assumes that the node has the same ID as the chunk. */
     public void moveNode(final int chunk, final String toZone, final String toRack) {
         server.require(server.submit(server.begin(new MoveNodeEncoder(), operator)
                 .node(chunk)
@@ -262,7 +266,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         return queries().safety().spread().getFirst();
     }
 
-    /** One request of an operator; nodes have the ids of their chunks. */
+    /** Sends one stop request as an operator. With one disk per node, node IDs equal chunk IDs. */
     public StopResult checkStop(final long owner, final StopMode mode, final List<Integer> nodes) {
         return queries()
                 .safety()
@@ -278,7 +282,6 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     }
 
     // The session
-    // ----------------------------------------------------------------------------------------------------
 
     private Keeper newKeeper() {
         return new Keeper(table, disks, settings, error -> errors.add(error.getMessage()));
@@ -291,7 +294,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         return started;
     }
 
-    /** The extent manager is killed, and starts with a table. */
+    /** Kills the extent manager, and restarts it with the given table. */
     public void restart(final MemoryTable found) {
         disconnect();
         disks.forgetCalls();
@@ -312,7 +315,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         }
     }
 
-    /** The session goes on with another leader, and the frames in flight are lost. */
+    /** Simulates a leader failover: the session continues, but the frames in flight are lost. */
     public void failOver() {
         if (isConnected) {
             toServer.clear();
@@ -383,7 +386,6 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     }
 
     // Time
-    // ----------------------------------------------------------------------------------------------------
 
     public long nowNs() {
         return TimeUnit.MILLISECONDS.toNanos(nowMs);
@@ -409,7 +411,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         }
     }
 
-    /** Whether the session is up, and no frame is in flight. */
+    /** Returns whether the session is connected and no frame is in flight. */
     public boolean isQuiet() {
         return isConnected && toServer.isEmpty() && toClient.isEmpty();
     }
@@ -423,7 +425,6 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     }
 
     // The application
-    // ----------------------------------------------------------------------------------------------------
 
     public CompletableFuture<Extent> allocate(final ExtentKind kind) {
         return keeper.allocate(nextId(), ExtentPolicy.of(kind), nowNs());
@@ -433,7 +434,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         return ++lastExtent;
     }
 
-    /** New extents, each written once. */
+    /** Allocates {@code count} extents, writes each once, and returns them. */
     public List<Extent> fill(final int count, final ExtentKind kind) {
         final List<CompletableFuture<Extent>> asked = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -444,7 +445,10 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         return asked.stream().map(each -> extent(each.join().id())).toList();
     }
 
-    /** Answered where it leaves a segment to spare; else it is not made. It does not wait for copies. */
+    /**
+     * Writes to an extent without waiting for running copies, and marks unreachable segments as stale. Returns false,
+     * and writes nothing, unless at least one more segment is writable than a read needs.
+     */
     public boolean write(final long id) {
         final Extent extent = extent(id);
         final List<Integer> reached = writableChunks(extent);
@@ -471,10 +475,12 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         keeper.delete(protocol, id, nowNs());
     }
 
-    // What has to hold
-    // ----------------------------------------------------------------------------------------------------
+    // Assertions
 
-    /** All extents are whole on disks that are up, these have nothing else, and the server counts just that. */
+    /**
+     * Runs until all extents have all their segments on running disks, no orphaned segment remains, and the server's
+     * accounting matches exactly.
+     */
     public void awaitOrder() {
         await(
                 "tables and disks agree",
@@ -506,7 +512,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         return queries().slots().values().stream().allMatch(slots -> slots == 0);
     }
 
-    /** What the keeper has in stock in a tier of a chunk. */
+    /** Returns the keeper's prefetched bytes in the row's chunk and tier. */
     private long stockBytes(final SpaceRow row) {
         return IntStream.range(0, SpaceClass.COUNT)
                 .filter(spaceClass -> SpaceClass.tier(spaceClass) == row.tier())
@@ -519,7 +525,9 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         settings.maxPrefetchedBytes = Long.MAX_VALUE;
     }
 
-    /** No byte can be promised twice: the server counts all that is in the table or in stock. */
+    /**
+     * Asserts that the server counts all space that is in the table or prefetched, so that none can be granted twice.
+     */
     public void assertNothingIsUnderCounted() {
         for (final SpaceRow row : queries().space()) {
             final long reserved = row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx();
@@ -530,7 +538,9 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         }
     }
 
-    /** What the table has in a tier of a chunk, of some space classes. */
+    /**
+     * Returns the table's nominal bytes in the row's chunk and tier, for the space classes that the predicate accepts.
+     */
     public long bytes(final SpaceRow row, final Predicate<Integer> classes) {
         return table.extentsOn(row.chunk()).stream()
                 .map(Extent::kind)

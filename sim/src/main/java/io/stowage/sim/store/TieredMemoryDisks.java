@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
-/** {@link MemoryDisks} that convert extents. They write one new segment after another, so that a crash may leave any number of them. */
+/**
+ * {@link MemoryDisks} that can also convert extents. The new segments are written one after another, so that a crash
+ * may leave any number of them behind.
+ */
 public final class TieredMemoryDisks extends MemoryDisks implements TieredDisks {
     public final List<Conversion> conversions = new ArrayList<>();
 
-    /** Those that have not been answered. */
+    /** The conversions that have not completed yet. */
     public final List<Conversion> running = new ArrayList<>();
 
     public TieredMemoryDisks(final Random random) {

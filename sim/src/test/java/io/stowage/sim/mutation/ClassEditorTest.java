@@ -14,7 +14,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Edits change exactly what they say, and say so when they cannot. */
+/**
+ * Tests that bytecode edits change exactly the selected code, and fail with a clear message if they do not match it.
+ */
 class ClassEditorTest {
     private static final String LIMITS = "io.stowage.engine.state.SpaceLimits";
 
@@ -57,7 +59,7 @@ class ClassEditorTest {
 
     @Test
     void shouldFindNothingWhereNothingIsWrong() {
-        // given: engine and simulator are loaded anew, and a class is written anew that says the same
+        // given: the engine and simulator are reloaded, with an edit that changes nothing
         final ClassEdit same = new ClassEdit(
                 ConfigTable.class.getName(),
                 "share",

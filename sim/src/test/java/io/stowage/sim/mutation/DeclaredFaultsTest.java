@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every fault still means what it meant when it was declared. The ordinary build runs a few of them, and the long tests run all. */
+/**
+ * Tests that every declared fault still matches the code and is detected. The ordinary build simulates a few of them,
+ * and the long tests all.
+ */
 class DeclaredFaultsTest {
     private static final int STEPS = 600;
 
@@ -33,7 +36,7 @@ class DeclaredFaultsTest {
         // given
         final Fault fault = MutationCheck.fault(name);
 
-        // when, then: an edit that does not fit throws, and what is edited is verified by the virtual machine
+        // when, then: an edit that does not match throws, and the JVM verifies the edited classes
         assertThat(fault.open()).isNotNull();
         assertThat(fault.openForItsLawAlone()).isNotNull();
     }
@@ -102,7 +105,7 @@ class DeclaredFaultsTest {
         assertThat(alone(results.getFirst())).isEqualTo(fault.law().name());
     }
 
-    /** The ordinary build runs one or two faults for each law. */
+    /** Returns all faults of the safety simulation in the long tests, and a small sample in the ordinary build. */
     static Stream<String> safetyFaults() {
         return Boolean.getBoolean("tests.long")
                 ? names().filter(name -> MutationCheck.fault(name).law().isOfSafety())

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is needed stays, all else goes. */
+/** Tests that delta debugging keeps the items that a failure needs, and removes all others. */
 class DeltaDebuggingTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 10, 57})

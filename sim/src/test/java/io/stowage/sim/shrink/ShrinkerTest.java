@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Failures become short scenarios that fail where the fault is, and pass where it is not. */
+/** Tests that failures shrink to short scenarios that fail on the faulty engine and pass on the correct one. */
 @Tag("sized")
 @Tag("slow")
 class ShrinkerTest {

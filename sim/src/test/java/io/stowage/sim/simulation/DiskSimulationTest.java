@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** No segment is looked for on the wrong disk; and the law that says so can fail. */
+/** Tests that the disk identity invariant (S12) holds under faults, and that its check detects deliberate mistakes. */
 class DiskSimulationTest {
     @Test
     @Tag("sized")

@@ -24,7 +24,9 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the simulator demands of a choice where segments may share a node, and all nodes a chassis. */
+/**
+ * Tests the simulator's check of placement preferences when segments may share a node and all nodes are in one brick.
+ */
 class PreferenceCheckTest {
     private static final long MIB = 1 << 20;
     private static final int FIRST_NODE = 1;
@@ -48,7 +50,7 @@ class PreferenceCheckTest {
 
     @Test
     void shouldWantANewNodeBeforeTheMostRoom() {
-        // given: a segment on chunk 1; chunk 2 stands on the same node and has more room than chunk 3
+        // given: a segment on chunk 1; chunk 2 is on the same node and has more free space than chunk 3
         final Cluster cluster = cluster();
         final PreferenceCheck check = beside(1, cluster);
         final List<Chunk> feasible = List.of(cluster.chunk(2), cluster.chunk(3));

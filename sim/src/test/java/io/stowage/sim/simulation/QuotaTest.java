@@ -37,8 +37,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The real engine and the real client over a network that loses, repeats and delays whatever it likes, while extent managers restart: none ever runs more commands than
- * the engine counts for it, and what it counts for all never passes the limit.
+ * Tests command slots with the real engine and client, while extent managers restart and the network loses, duplicates
+ * and reorders frames. No extent manager may run more commands than the engine counts for it, and their total must stay
+ * within the limit.
  */
 class QuotaTest {
     private static final long HIGH = 0x5707;
@@ -47,7 +48,7 @@ class QuotaTest {
     private static final int LIMIT = 6;
     private static final int SEEDS = Boolean.getBoolean("tests.long") ? 40 : 8;
 
-    /** Slots that are shared: of a lease owner, or of the cluster. */
+    /** Identifies a set of shared slots: those of a lease owner, or of the whole cluster (chunk 0). */
     private record Slots(CommandKind kind, int chunk) {}
 
     private static final List<Slots> SHARED = List.of(
@@ -56,7 +57,7 @@ class QuotaTest {
             new Slots(CommandKind.SINK, 3),
             new Slots(CommandKind.ELEVATE, 0));
 
-    /** Extent managers, their engine, and what is between them. */
+    /** The engine, the extent managers, and the simulated network between them. */
     private static final class World implements ReplySink, AutoCloseable {
         private final SplittableRandom random;
         private final Engine engine = new Engine(Limits.small(), RulesLevel.NEWEST);
@@ -134,7 +135,9 @@ class QuotaTest {
             check();
         }
 
-        /** Extent manager by extent manager, for the sums alone hide nearly every fault. */
+        /**
+         * Checks the running commands of each extent manager separately, because totals alone hide nearly every bug.
+         */
         private void check() {
             final Map<Slots, Integer> allowed = new HashMap<>();
             final Map<String, Integer> bounds = new HashMap<>();
@@ -163,7 +166,7 @@ class QuotaTest {
         }
     }
 
-    /** An extent manager whose commands survive it. */
+    /** An extent manager whose running commands survive its restarts. */
     private static final class Manager implements ExtentListener, FrameSink {
         private final World world;
         private final int id;
@@ -240,7 +243,9 @@ class QuotaTest {
             begin(new Slots(kind, chunk));
         }
 
-        /** Any frame, which may be lost, or come again. */
+        /**
+         * Delivers the queued frames. Unless faults are off, their order is random, and some are lost or duplicated.
+         */
         private void deliver(final List<UnsafeBuffer> frames, final java.util.function.Consumer<UnsafeBuffer> to) {
             for (int i = frames.size(); i > 0 && !frames.isEmpty(); i--) {
                 final int at = world.isCalm ? 0 : world.random.nextInt(frames.size());

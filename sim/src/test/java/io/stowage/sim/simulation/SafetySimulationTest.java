@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** No survival claim exceeds the truth, no stop check says yes wrongly, and moves and conversions keep their rules. {@code DeclaredFaultsTest} shows that the laws can fail. */
+/**
+ * Tests that the invariants of the safety simulation hold, and that its histories reach the cases that matter.
+ * {@code DeclaredFaultsTest} shows that the checks can fail.
+ */
 class SafetySimulationTest {
     @Test
     void shouldKeepTheLawsAndMeetEveryAnswer() {
@@ -99,7 +102,7 @@ class SafetySimulationTest {
         assertThat(SafetySimulation.run(options)).isEqualTo(SafetySimulation.run(options));
     }
 
-    /** Requires that no history breaks a law, and returns what has occurred in them. */
+    /** Asserts that no history violates an invariant, and returns the names of the faults and events that occurred. */
     private static Set<String> run(final long firstSeed, final long lastSeed) {
         final List<SimulationResult> results = LongStream.rangeClosed(firstSeed, lastSeed)
                 .mapToObj(seed -> SafetySimulation.run(SafetySimulation.options(seed)))

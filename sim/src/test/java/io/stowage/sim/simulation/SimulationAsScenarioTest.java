@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class SimulationAsScenarioTest {
 
-    /** Logs with frames that are cut or lie cannot be told whole; there must be enough without any. */
+    /** Runs whose whole log can be written as a scenario, which cannot express truncated or malformed frames. */
     private static final List<RecordedRun> WHOLE_RUNS = LongStream.rangeClosed(1, 40)
             .mapToObj(seed -> Simulation.record(SimulationOptions.of(seed, 400)))
             .filter(run ->

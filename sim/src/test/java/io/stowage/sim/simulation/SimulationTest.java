@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The laws of space hold under faults; and the checks that say so can fail. */
+/** Tests that the space accounting invariants hold under faults, and that their checks detect deliberate mistakes. */
 @Tag("sized")
 class SimulationTest {
     private static final int STEPS = 3_000;
@@ -34,7 +34,10 @@ class SimulationTest {
         assertThat(result.grants()).isGreaterThan(200);
     }
 
-    /** Such a chunk is not ready before or after, and yet can be read again. */
+    /**
+     * In this seed, an unresponsive draining chunk returns. It accepts no segments before or after, but the checks must
+     * notice that it is readable again.
+     */
     @Test
     @Tag("slow")
     void shouldSeeThatASilentChunkUnderRemovalIsBack() {
@@ -145,7 +148,7 @@ class SimulationTest {
                 "FENCED",
                 "WRONG_CLUSTER");
 
-        // when: the seed that has the rarest of them comes first
+        // when: the seed with the rarest events runs first
         final Set<String> kinds = new TreeSet<>();
         for (final long seed : new long[] {7, 1, 2, 3, 4, 5, 6, 8, 9, 10}) {
             final SimulationResult result = Simulation.run(SimulationOptions.of(seed, 2 * STEPS));

@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
-/** What could be moved, by brute force over the table. It shares no code with the engine. All segments have 1 MiB. */
+/**
+ * Computes by brute force over the extent table which segments could be moved. It shares no code with the engine, and
+ * assumes that all segments are 1 MiB.
+ */
 final class MoveOracle {
     static final int HIGH_WATER_PERCENT = 90;
 
@@ -35,18 +38,24 @@ final class MoveOracle {
                 .collect(Collectors.groupingBy(Segment::chunk, Collectors.counting()));
     }
 
-    /** Whether all segments that are still readable fit on the disks that stay, in any arrangement that leaves so many segments free on each. */
+    /**
+     * Returns whether all readable segments fit on the remaining disks, in some arrangement that leaves space for
+     * {@code spare} segments on each.
+     */
     boolean fitsWithout(final Set<Integer> leaving, final int spare) {
         return unplaced(extent -> live(extent).size(), leaving, false, spare) == 0;
     }
 
-    /** Whether fewer segments can be rebuilt once some disks are emptied than while these keep theirs. */
+    /** Returns whether draining the given disks reduces the number of segments that can be rebuilt. */
     boolean displacesRebuilds(final Set<Integer> leaving) {
         final ToIntFunction<Extent> width = extent -> extent.segments().size();
         return unplaced(width, leaving, false, 0) > unplaced(width, leaving, true, 0);
     }
 
-    /** What a maximal flow leaves over, from extents over nodes, one segment each, to disks; every cut is tried. */
+    /**
+     * Returns how many segments cannot be placed, with at most one segment of an extent per node. Solves this
+     * maximum-flow problem by trying every cut.
+     */
     private long unplaced(
             final ToIntFunction<Extent> segments,
             final Set<Integer> leaving,
@@ -73,7 +82,10 @@ final class MoveOracle {
         return most;
     }
 
-    /** Segments of a disk that one of the others could take, without less spread and below high water. */
+    /**
+     * Counts the segments of a disk that could move to one of the other disks without lowering the spread or passing
+     * the high-water mark.
+     */
     long movable(final Site from, final List<Site> others, final Set<Long> pinnedExtents) {
         final List<Site> takers = others.stream()
                 .filter(to -> to.disk.isUp && !to.disk.reportsFailure && held(to) < to.segments(HIGH_WATER_PERCENT))
@@ -92,7 +104,7 @@ final class MoveOracle {
         return held.getOrDefault(site.disk.chunk, 0L);
     }
 
-    /** In percent, with so many segments more. */
+    /** Returns a disk's fill in percent, with {@code more} segments added (or removed, if negative). */
     double fill(final Site site, final int more) {
         final long segmentBytes = store.thinBytesPerSegment > 0 ? store.thinBytesPerSegment : Store.MIB;
         return 100.0 * (held(site) + more) * segmentBytes / site.disk.bytes;

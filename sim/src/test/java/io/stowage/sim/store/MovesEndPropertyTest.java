@@ -25,8 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Drains and balance end on {@link RandomCluster}s, with the real engine and keeper, and agree with the {@link MoveOracle}. The properties {@code tests.seed} and
- * {@code tests.clusters} choose the first seed and how many follow.
+ * Tests that drains and balance terminate on {@link RandomCluster}s, with the real engine and keeper, and agree with
+ * the {@link MoveOracle}. The properties {@code tests.seed} and {@code tests.clusters} set the first seed and the
+ * number of seeds.
  */
 @Tag("sized")
 class MovesEndPropertyTest {
@@ -34,14 +35,16 @@ class MovesEndPropertyTest {
     private static final int CLUSTERS =
             Integer.getInteger("tests.clusters", Boolean.getBoolean("tests.long") ? 700 : 6);
 
-    /** Balance leaves a chunk alone within so many points of its target, or within two segments. */
+    /**
+     * Balance ignores a chunk whose fill is within this many percentage points of its target, or within two segments.
+     */
     private static final int START_POINTS = 5;
 
     private static final int GRAIN = 2;
 
     private static final String RETURNS = "returns after a sibling has moved";
 
-    /** After the end; longer than it takes to forget a move that failed. */
+    /** The periods for which a cluster is watched after balance has ended; longer than a failed move is remembered. */
     private static final int WATCHED_PERIODS = 80;
 
     private final Map<String, Integer> counts = new TreeMap<>();
@@ -61,7 +64,10 @@ class MovesEndPropertyTest {
         forEachCluster(true, this::grow);
     }
 
-    /** In 617 the last segment found no space. In the others the fullest chunk ended over 25 points above its target. */
+    /**
+     * Regression seeds. In 617 the last segment found no space; in the others the fullest chunk ended over 25
+     * percentage points above its target.
+     */
     @ParameterizedTest
     @ValueSource(ints = {129, 397, 573, 617})
     void shouldDrainClustersThatOnceFailed(final int seed) {
@@ -197,14 +203,17 @@ class MovesEndPropertyTest {
                         .count())
                 .as("copies for balance after its end")
                 .isZero();
-        // A documented limit, seen once in a long run. The failure names the seed of any further one.
+        // A segment that returns is a documented limit, seen once in a long run. Any further case fails with its seed.
         final int returns = countReturns(cluster, first);
         if (returns > 0) {
             assertThat(counts.merge(RETURNS, returns, Integer::sum)).as(RETURNS).isLessThanOrEqualTo(CLUSTERS / 700);
         }
     }
 
-    /** The keeper tries a sample of a chunk's segments, and may miss a few. It does not move a segment twice in a run. */
+    /**
+     * Asserts that few of the disk's segments could move to a much emptier disk. Some may, because the keeper tries
+     * only a sample of them. Segments that have already moved are ignored, since none moves twice in a balance run.
+     */
     private static void assertNoneMuchEmptier(final RandomCluster cluster, final MoveOracle oracle, final Site site) {
         final List<Site> emptier = cluster.sites.stream()
                 .filter(other -> oracle.fill(other, GRAIN) + 2 * (START_POINTS + cluster.noisePoints())
@@ -219,7 +228,9 @@ class MovesEndPropertyTest {
                 .isLessThanOrEqualTo(site.segments(START_POINTS + cluster.noisePoints()));
     }
 
-    /** Returns whether a node has died. */
+    /**
+     * Randomly makes a disk report a failure, kills a node, or does both or neither. Returns whether a node was killed.
+     */
     private static boolean damage(final RandomCluster cluster, final Random random) {
         if (random.nextInt(4) == 0) {
             cluster.anyLiveSite().disk().reportsFailure = true;
@@ -232,7 +243,10 @@ class MovesEndPropertyTest {
         return dies;
     }
 
-    /** Nothing is done to the cluster after the first of these copies, so only a sibling's move can call for a return. */
+    /**
+     * Counts the segments that returned to a chunk that they had left, from {@code firstCopy} on. Asserts that a
+     * sibling moved in between, which is the only valid reason in a cluster that no longer changes.
+     */
     private int countReturns(final RandomCluster cluster, final int firstCopy) {
         int returns = 0;
         final List<Copy> copies = cluster.store.disks.copies;

@@ -42,7 +42,10 @@ final class RandomCluster implements AutoCloseable {
     private final boolean isThin;
     private int nodes;
 
-    /** The fill of each disk of a thin cluster is off by up to two points, anew in each period. */
+    /**
+     * Creates and fills a cluster. If it is thin, each disk's measured fill has a random error of up to two percentage
+     * points, which changes every period.
+     */
     RandomCluster(final Random random, final boolean isThin) {
         this.random = random;
         this.isThin = isThin;
@@ -85,13 +88,13 @@ final class RandomCluster implements AutoCloseable {
         sites.add(new Site(store.addDisk(node, (60 + random.nextInt(140)) * Store.MIB), node, domain));
     }
 
-    /** Ends early at the first refusal. */
+    /** Allocates and writes extents until the cluster is {@code percent} full, or an allocation is refused. */
     private void fill(final int percent) {
         long left = sites.stream().mapToLong(site -> site.segments(percent)).sum();
         while (left > 0) {
             final List<CompletableFuture<Extent>> asked = new ArrayList<>();
             while (left > 0 && asked.size() < 32) {
-                // The first kind is the usual one.
+                // The first kind is the most common one.
                 final ExtentKind kind = kinds.get(random.nextBoolean() ? 0 : random.nextInt(kinds.size()));
                 asked.add(store.allocate(kind));
                 left -= kind.segments();
@@ -147,7 +150,10 @@ final class RandomCluster implements AutoCloseable {
                 .anyMatch(site -> site.disk().isUp && site.disk().reportsFailure && oracle().held(site) > 0);
     }
 
-    /** Whether a copy neither empties a failing disk nor improves the spread. A thin fill that varies may make space for those at any time. */
+    /**
+     * Returns whether a copy is for balance: it neither leaves a dead or failing disk nor improves the spread. Those
+     * other copies may become possible at any time as the thin fill varies.
+     */
     boolean isForBalance(final Copy copy) {
         final Site from = sites.get(copy.extent().segments().get(copy.index()).chunk() - 1);
         final Site to = sites.get(copy.destination().id() - 1);
@@ -162,7 +168,7 @@ final class RandomCluster implements AutoCloseable {
                         >= Collections.frequency(domainsOfSiblings, from.domain());
     }
 
-    /** By so much a measured fill may be off. */
+    /** Returns the maximum error of a measured fill, in percentage points. */
     int noisePoints() {
         return isThin ? NOISE_POINTS : 0;
     }

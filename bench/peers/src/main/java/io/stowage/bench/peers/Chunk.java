@@ -1,15 +1,13 @@
 package io.stowage.bench.peers;
 
 /**
- * A chunk of the cluster.
+ * A chunk of the benchmark cluster.
  *
- * @param zone     name of its zone.
- * @param rack     name of its rack, unique in the zone.
- * @param node     name of its node.
- * @param fullRank 0 to 99: in a cluster that is full to P percent, the chunks of a lower rank than P are.
+ * @param rack the rack's name, unique within its zone.
+ * @param fullRank 0 to 99. When P percent of the chunks are full, they are those with a rank below P.
  */
 record Chunk(String zone, String rack, String node, long capacityBytes, int fullRank) {
-    /** Of a chunk that isn't full, in the clusters of which a part is. */
+    /** The used fraction of a chunk that is not marked as full. */
     private static final double USED_IF_NOT_FULL = 0.4;
 
     boolean isFull(final int fullPercent) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** The chunks of a cluster with their places. Never changes. */
+/** An immutable list of a cluster's chunks, with the zone and rack of each. */
 final class Cluster {
     private static final int COLUMN_COUNT = 6;
     private static final int RANK_COUNT = 100;
@@ -111,7 +111,10 @@ final class Cluster {
         return firstOfRack.size();
     }
 
-    /** The same with new chunks at the end: sizes like those of the old ones, spread evenly over the racks. */
+    /**
+     * Returns a copy with additional chunks at the end. They have the same size distribution, and are spread evenly
+     * over the racks.
+     */
     Cluster grown(final int newCount, final Random random) {
         final long[] capacities =
                 chunks.stream().mapToLong(Chunk::capacityBytes).sorted().toArray();
@@ -128,7 +131,9 @@ final class Cluster {
         return new Cluster(all);
     }
 
-    /** Which of {@code size} rows the {@code i}th of {@code count} evenly spread ones falls on. */
+    /**
+     * Divides {@code size} rows into {@code count} equal intervals, and returns the middle row of interval {@code i}.
+     */
     private static int middle(final int i, final int count, final int size) {
         return (int) ((2L * i + 1) * size / (2L * count));
     }

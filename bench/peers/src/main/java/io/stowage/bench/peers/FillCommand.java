@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code fill}: how evenly a cluster fills up. */
+/** The {@code fill} command, which measures how evenly a policy fills a cluster. */
 @Command(
         name = "fill",
         mixinStandardHelpOptions = true,

@@ -1,31 +1,25 @@
 package io.stowage.bench.peers;
 
 /**
- * How evenly a cluster fills up. Utilisations are parts of one.
+ * The results of filling a cluster with one policy. Utilisations are fractions, where 1 is full.
  *
- * @param version           of its library.
- * @param considersCapacity whether it weighs free space when it chooses.
- * @param promisedRacks     on how many racks it wants three replicas to be.
- * @param chunks            at the start.
- * @param seed              of what this program draws; the policies draw from sources that cannot be seeded.
- * @param refreshEvery      after so many decisions the policy learns the new usage.
- * @param segmentBytes      size of a replica.
- * @param endedBy           {@code fill} reached, {@code refusals} one after the other, or {@code time} used up.
- * @param filled            share of the capacity in use in the end.
- * @param decisions         made, refused ones as well.
- * @param failures          of these, that were refused, gave fewer than three or named a chunk twice.
- * @param meanUtilisation   of the chunks.
- * @param minUtilisation    of the emptiest chunk.
- * @param maxUtilisation    of the fullest chunk.
- * @param maxOverMean       the one divided by the other.
- * @param stddev            of the utilisations.
- * @param overfull          chunks with more in them than fits.
- * @param rackViolations    decisions whose three replicas are not on three racks.
- * @param zoneSpread        mean number of zones of a decision.
- * @param seconds           that the fill took.
- * @param decisionsAfter    made then, refused ones as well.
- * @param failuresAfter     of these, that failed.
- * @param newChunkShare     of the segments placed then, the share on new chunks, divided by their share of the capacity.
+ * @param version the version of the policy's library.
+ * @param considersCapacity whether the policy weighs free space.
+ * @param promisedRacks the number of racks over which the policy aims to spread three replicas.
+ * @param chunks the initial number of chunks.
+ * @param seed the benchmark's random seed; the policies themselves cannot be seeded.
+ * @param refreshEvery the number of decisions between usage reports to the policy.
+ * @param endedBy {@code fill} if the target was reached, {@code refusals} after too many consecutive refusals, or
+ *     {@code time} at the time limit.
+ * @param filled the fraction of the capacity in use after the fill.
+ * @param decisions the number of decisions, including failed ones.
+ * @param failures decisions that did not return three distinct chunks.
+ * @param overfull the number of chunks filled beyond their capacity.
+ * @param rackViolations decisions whose replicas are not on three racks.
+ * @param zoneSpread the mean number of zones per decision.
+ * @param decisionsAfter decisions made after new chunks were added.
+ * @param failuresAfter failures after new chunks were added.
+ * @param newChunkShare the new chunks' share of the later segments, divided by their share of the capacity.
  */
 record FillReport(
         String peer,

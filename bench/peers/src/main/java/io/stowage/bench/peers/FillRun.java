@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** Fills an empty cluster by decisions of a policy, then adds new chunks and looks how the policy treats them. */
+/** Fills an empty cluster with one policy, then adds chunks and measures their share of new writes. */
 final class FillRun {
     private static final int REFUSALS_AT_MOST = 10_000;
     private static final double NEW_CHUNK_PART = 0.05;
@@ -15,13 +15,13 @@ final class FillRun {
     private final Options options;
 
     /**
-     * What to do.
+     * The options of a fill.
      *
-     * @param fill            share of the capacity.
-     * @param segmentsPerUnit that fit the smallest chunk.
-     * @param refreshEvery    after so many decisions the policy learns the new usage.
-     * @param limitSeconds    after which the fill ends where it is.
-     * @param seed            of the new chunks' sizes.
+     * @param fill the fraction of the capacity to fill.
+     * @param segmentsPerUnit the number of segments that fit on the smallest chunk.
+     * @param refreshEvery the number of decisions between usage reports to the policy.
+     * @param limitSeconds the time after which the fill stops early.
+     * @param seed the random seed for the new chunks' sizes.
      */
     record Options(double fill, int segmentsPerUnit, int refreshEvery, int limitSeconds, long seed) {}
 

@@ -2,7 +2,7 @@ package io.stowage.bench.peers;
 
 import java.util.BitSet;
 
-/** A cluster being filled: what each chunk holds, and what the policy was told of it. */
+/** Tracks the bytes on each chunk during a fill, and which changes have not yet been reported to the policy. */
 final class Filling {
     private static final int REPLICA_COUNT = TimeRun.REPLICA_COUNT;
 
@@ -20,7 +20,7 @@ final class Filling {
     private int rackViolations;
     private long zones;
 
-    /** The cluster may have more chunks than the peer; those are added later. */
+    /** Creates the tracker. The policy sees a chunk only after {@link #addChunks}. */
     Filling(final Cluster cluster, final Peer peer, final int refreshEvery, final long segmentBytes) {
         this.cluster = cluster;
         this.peer = peer;
@@ -35,7 +35,7 @@ final class Filling {
         }
     }
 
-    /** Makes one decision and carries it out. */
+    /** Makes one placement decision, and adds its segments to the chosen chunks. */
     void place() {
         decisions++;
         if (choose()) {
@@ -60,7 +60,7 @@ final class Filling {
         }
     }
 
-    /** Tells the policy of all that it doesn't know. */
+    /** Reports the usage of every changed chunk to the policy. */
     void report() {
         for (int chunk = unreported.nextSetBit(0); chunk >= 0; chunk = unreported.nextSetBit(chunk + 1)) {
             peer.report(chunk, usedBytes[chunk]);

@@ -26,25 +26,23 @@ import org.apache.hadoop.hdfs.server.protocol.DatanodeStorage;
 import org.apache.hadoop.hdfs.server.protocol.StorageReport;
 
 /**
- * The placement of the HDFS name node: its own policy classes over its own topology and data node descriptors, each with one DISK
- * volume of the chunk's size.
+ * Runs the HDFS NameNode's placement policies on its own topology classes, with one DataNode and one DISK volume per
+ * chunk.
  *
- * <p>The configuration is that of {@code hdfs-default.xml}, so the load of a node counts (each reports the same, which is the
- * average and lets it pass), and nodes may be stale (which the default doesn't mind). {@link Policy#AVAILABLE_SPACE} sets
- * {@code dfs.block.replicator.classname} and leaves the preference of the emptier node at its default of 0.6. The location of a
- * node is {@code /zone/rack}, so that two racks of a name in two zones are two racks; the policies compare whole locations. The
- * writer is no data node, as with a client from outside: no replica is bound to be local. No network is involved: names and
- * addresses are never resolved.
+ * <p>The configuration is {@code hdfs-default.xml}. Load is therefore considered, but all nodes report the same load,
+ * and stale nodes are not avoided. {@link Policy#AVAILABLE_SPACE} keeps the default preference of 0.6 for the emptier
+ * node. Locations are {@code /zone/rack}, so racks with the same name in different zones are distinct. The writer is
+ * not a DataNode, so no replica has to be local. Names and addresses are never resolved.
  *
- * <p>Between two heartbeats the name node counts the blocks that it has scheduled on a node, and so does this: {@link #accept}
- * schedules, {@link #report} receives.
+ * <p>Like the NameNode, this class counts the blocks scheduled on a node between heartbeats: {@link #accept} adds to
+ * the count, and {@link #report} clears it.
  */
 final class HdfsPeer implements Peer {
-    /** Which class chooses. */
+    /** The HDFS placement policies. */
     enum Policy {
-        /** What HDFS does if not told otherwise. */
+        /** The default policy. */
         DEFAULT(BlockPlacementPolicyDefault.class),
-        /** Takes two nodes and mostly the emptier one. */
+        /** Draws two nodes, and usually picks the emptier one. */
         AVAILABLE_SPACE(AvailableSpaceBlockPlacementPolicy.class);
 
         private final Class<? extends BlockPlacementPolicy> implementation;
@@ -54,7 +52,7 @@ final class HdfsPeer implements Peer {
         }
     }
 
-    /** The load of each node, in threads that move data. */
+    /** The load that every node reports, in data transfer threads. */
     private static final int XCEIVER_COUNT = 10;
 
     private static final DatanodeStorageInfo[] NONE = {};
@@ -117,7 +115,7 @@ final class HdfsPeer implements Peer {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // a writer outside the cluster and no exclusions are null to HDFS
+    @SuppressWarnings("NullAway") // HDFS takes null for an external writer and for no exclusions
     public int choose(final int replicas, final long segmentBytes) {
         targets = gateway.policy()
                 .chooseTarget(
@@ -153,10 +151,10 @@ final class HdfsPeer implements Peer {
 
     @Override
     public void close() {
-        // Neither threads nor files.
+        // There is nothing to release.
     }
 
-    /** As the heartbeat manager counts it when all nodes have the same load. */
+    /** Cluster statistics in which every node has the same load. */
     private final class EvenLoad implements FSClusterStats {
         EvenLoad() {}
 

@@ -3,7 +3,7 @@ package io.stowage.bench.peers;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** What every measurement is told. */
+/** Options shared by the {@code time} and {@code fill} commands. */
 final class Input {
     @Option(
             names = "--cluster",

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code list}: which policies there are. */
+/** The {@code list} command, which prints the available policies. */
 @Command(name = "list", mixinStandardHelpOptions = true, description = "List the policies.")
 final class ListCommand implements Callable<Integer> {
     @Spec
@@ -24,15 +24,15 @@ final class ListCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** All of them. */
+    /** The command's JSON output. */
     record Entries(List<Entry> peers) {}
 
     /**
-     * One of them.
+     * Describes one policy.
      *
-     * @param version           of its library.
-     * @param considersCapacity whether it weighs free space when it chooses.
-     * @param promisedRacks     on how many racks it wants three replicas to be.
+     * @param version the version of its library.
+     * @param considersCapacity whether it weighs free space.
+     * @param promisedRacks the number of racks over which it aims to spread three replicas.
      */
     record Entry(String peer, String version, boolean considersCapacity, int promisedRacks) {}
 }

@@ -16,7 +16,10 @@ import org.apache.hadoop.hdfs.server.protocol.SlowDiskReports;
 import org.apache.hadoop.hdfs.server.protocol.SlowPeerReports;
 import org.apache.hadoop.hdfs.server.protocol.StorageReport;
 
-/** A data node for each chunk, with one volume that is half full. It registers and sends one heartbeat; the name node never calls a data node. */
+/**
+ * Registers a simulated DataNode with one half-full volume for each chunk. One heartbeat is enough, because the
+ * NameNode never calls a DataNode.
+ */
 final class MadeUpDataNodes {
     private MadeUpDataNodes() {}
 

@@ -5,8 +5,8 @@ import org.apache.hadoop.net.DNSToSwitchMapping;
 import org.apache.hadoop.net.NetworkTopology;
 
 /**
- * Addresses for data nodes that are not there, and their racks for a service that asks. They are on loopback, although no service calls its data nodes, and serve
- * as their names too, which a service would else look up.
+ * Generates addresses for simulated DataNodes, and resolves them to racks. The addresses are on loopback, although the
+ * services never contact them. They also serve as host names, which avoids DNS lookups.
  *
  * <pre>
  *  127 | 1 + rack, 7 bits | index of the node, 17 bits
@@ -24,7 +24,7 @@ final class MadeUpHosts implements DNSToSwitchMapping {
         return "127." + (host >> 16) + '.' + (host >> 8 & 0xff) + '.' + (host & 0xff);
     }
 
-    /** A service that took all nodes for one rack would have less to decide than Stowage. */
+    /** Throws unless the service sees every rack. With fewer racks, its task would be easier than Stowage's. */
     static void requireRacks(final Cluster cluster, final int seen) {
         if (seen != cluster.rackCount()) {
             throw new PeerException("the service sees " + seen + " racks of " + cluster.rackCount());

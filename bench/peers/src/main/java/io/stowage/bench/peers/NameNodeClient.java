@@ -20,8 +20,8 @@ import org.apache.hadoop.security.UserGroupInformation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A writer with many open files, which get their blocks in turn: a block costs more the longer its file is. The name node has no request for several blocks,
- * so that is one {@code addBlock} for each of so many files, all under way at once, which lets them share a sync.
+ * A NameNode client that adds blocks to many open files in rotation, because a block costs more in a longer file. HDFS
+ * has no batch request, so a batch is a set of concurrent {@code addBlock} calls, which can share a sync.
  */
 final class NameNodeClient implements Service.Client {
     private static final int FILES = 64;
@@ -51,7 +51,7 @@ final class NameNodeClient implements Service.Client {
             answers.add(LocalCall.handle(user, files.get(next)::addBlock));
             next = (next + 1) % FILES;
         }
-        // The last first: edits are forced in order, so the thread is woken once.
+        // Edits are synced in order, so waiting for the last one first wakes this thread only once.
         for (final CompletableFuture<LocatedBlock> answer : answers.reversed()) {
             Service.requireDistinct(Arrays.asList(answer.join().getLocations()));
         }
@@ -80,7 +80,7 @@ final class NameNodeClient implements Service.Client {
 
         LocatedBlock addBlock() throws IOException {
             final LocatedBlock block = nameNode.addBlock(path, name, last, null, id, null, flags);
-            // As its writer would say, once it has filled it.
+            // Report the block as full in the next call, as a real writer would.
             last = new ExtendedBlock(block.getBlock());
             last.setNumBytes(Service.BLOCK_BYTES);
             return block;

@@ -10,7 +10,10 @@ import org.apache.hadoop.hdfs.HdfsConfiguration;
 import org.apache.hadoop.hdfs.server.namenode.NameNode;
 import org.apache.hadoop.net.DNSToSwitchMapping;
 
-/** The name node of HDFS in this process, on a newly formatted folder. Its edit log is as by default: forced before each answer, by a thread of its own. */
+/**
+ * An in-process HDFS NameNode on a newly formatted directory. As by default, a separate thread syncs the edit log
+ * before each reply.
+ */
 final class NameNodeService implements Service {
     private static final String LOOPBACK = "127.0.0.1:0";
     private static final String FOLDER = "/turn";
@@ -40,10 +43,10 @@ final class NameNodeService implements Service {
                 DFSConfigKeys.DFS_NAMENODE_NAME_DIR_KEY, directory.toUri().toString());
         configuration.setClass(
                 DFSConfigKeys.NET_TOPOLOGY_NODE_SWITCH_MAPPING_IMPL_KEY, MadeUpHosts.class, DNSToSwitchMapping.class);
-        // The data nodes send one heartbeat, and stay alive and fresh for ten hours.
+        // The DataNodes send only one heartbeat. This interval keeps them from becoming stale or dead for ten hours.
         configuration.setTimeDuration(DFSConfigKeys.DFS_HEARTBEAT_INTERVAL_KEY, 4, TimeUnit.HOURS);
-        // Work that Stowage is not asked for either: a file gets further blocks although no data node has reported the
-        // earlier ones.
+        // Skip work that Stowage does not do either: allow further blocks before DataNodes have reported the earlier
+        // ones.
         configuration.setInt(DFSConfigKeys.DFS_NAMENODE_FILE_CLOSE_NUM_COMMITTED_ALLOWED_KEY, 1 << 30);
         configuration.setBoolean(DFSConfigKeys.DFS_NAMENODE_REDUNDANCY_CONSIDERLOAD_KEY, false);
         configuration.setBoolean(DFSConfigKeys.DFS_PERMISSIONS_ENABLED_KEY, false);
@@ -58,13 +61,13 @@ final class NameNodeService implements Service {
     @Override
     public void clear() throws IOException {
         nameNode.getRpcServer().delete(FOLDER, true);
-        // Blocks are dropped in the background, which must not fall into the turn of another.
+        // Blocks are deleted in the background. Wait, so that this does not slow the next system's measurement.
         while (blocks() > 0) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }
     }
 
-    /** Blocks that it knows. */
+    /** Returns the number of blocks in the namespace. */
     long blocks() {
         return nameNode.getNamesystem().getBlocksTotal();
     }

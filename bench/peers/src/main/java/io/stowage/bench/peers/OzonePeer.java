@@ -36,26 +36,25 @@ import org.apache.hadoop.hdds.server.events.EventPublisher;
 import org.apache.hadoop.hdds.upgrade.HDDSLayoutVersionManager;
 
 /**
- * The placement of Ozone's storage container manager: its own policy classes over its own node manager and topology, where each
- * node registers with one volume of the chunk's size.
+ * Runs the placement policies of Ozone's Storage Container Manager (SCM) on its own node manager and topology, with one
+ * node and one volume per chunk.
  *
- * <p>The configuration is that of {@code ozone-default.xml} but for one thing: a node counts as stale or dead only after hours, as
- * nobody sends heartbeats while a policy is timed. The policies are made as the manager makes them, with {@code fallback}, so that
- * a rule may bend before a decision fails. The location of a node is {@code /rack}, the one level that the topology of the default
- * schema and the policies are made for, with names that are unique in the cluster and all of one length: the topology takes an
- * excluded {@code /rack10} for a part of {@code /rack1}. A decision asks for the size of a segment where Ozone would ask for that of
- * a container, with no metadata, as for a container of a replicated pipeline. Nodes keep nothing back on their volumes.
+ * <p>The configuration is {@code ozone-default.xml}, except that nodes become stale or dead only after hours, because
+ * they send no heartbeats. As in the SCM, {@code fallback} is on, so a policy relaxes its rules before it fails.
+ * Locations are {@code /rack}, the only level of the default schema. Rack names are unique and of equal length, because
+ * the topology treats an excluded {@code /rack10} as part of {@code /rack1}. A decision requests the size of a segment
+ * instead of a container, and no metadata space. Volumes have no reserved space.
  *
- * <p>Ozone 2.2.1 knows no pending writes when it chooses: between two reports a node looks as it did.
+ * <p>Ozone 2.2.1 ignores pending writes, so a node's usage changes only with its reports.
  */
 final class OzonePeer implements Peer {
-    /** Which class chooses. */
+    /** The Ozone placement policies. */
     enum Policy {
-        /** What Ozone does if not told otherwise. */
+        /** The default policy. */
         RACK_AWARE,
-        /** What it does for erasure coding. */
+        /** The policy for erasure coding. */
         RACK_SCATTER,
-        /** The emptier of two, from all nodes with room. */
+        /** Picks the emptier of two nodes with enough free space. */
         CAPACITY;
 
         SCMCommonPlacementPolicy create(
@@ -128,7 +127,7 @@ final class OzonePeer implements Peer {
         return nodeReport(nodes.get(chunk), capacities.get(chunk), usedBytes);
     }
 
-    /** Of a node with one volume. */
+    /** Returns the report of a node with one volume. */
     static NodeReportProto nodeReport(final DatanodeDetails node, final long capacityBytes, final long usedBytes) {
         final long usedInside = Math.min(usedBytes, capacityBytes);
         final String id = node.getID().toString();
@@ -152,7 +151,7 @@ final class OzonePeer implements Peer {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // no favoured nodes are null to Ozone
+    @SuppressWarnings("NullAway") // Ozone takes null for no favoured nodes
     public int choose(final int replicas, final long segmentBytes) {
         try {
             targets = policy.chooseDatanodes(new ArrayList<>(), new ArrayList<>(), null, replicas, 0, segmentBytes);
@@ -180,13 +179,13 @@ final class OzonePeer implements Peer {
         }
     }
 
-    /** Nobody listens: no pipelines are built here. */
+    /** Discards events, because this benchmark builds no pipelines. */
     private static final class NoEvents implements EventPublisher {
         NoEvents() {}
 
         @Override
         public <P, E extends Event<P>> void fireEvent(final E event, final P payload) {
-            // Registrations only.
+            // Only registration events arrive, and they need no action.
         }
     }
 }

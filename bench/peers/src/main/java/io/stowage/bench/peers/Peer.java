@@ -1,7 +1,7 @@
 package io.stowage.bench.peers;
 
 /**
- * A policy of another system with the nodes it chooses from, one node a chunk. Chunks are told by index, from zero in the order they
+ * Another system's placement policy, with one node per chunk. Chunks are indexed from zero in the order in which they
  * were added.
  *
  * <p>Not thread-safe.
@@ -10,33 +10,32 @@ public interface Peer extends AutoCloseable {
     /**
      * Registers a node.
      *
-     * @param usedBytes of it in use; more than its size is as good as all of it.
+     * @param usedBytes the bytes in use; a value above the capacity counts as full.
      */
     void add(Place place, long capacityBytes, long usedBytes);
 
     /**
-     * Tells the policy what a node holds, as a heartbeat would.
+     * Reports a node's usage to the policy, as a heartbeat would.
      *
-     * @param usedBytes in use; more than its size is as good as all of it.
+     * @param usedBytes the bytes in use; a value above the capacity counts as full.
      */
     void report(int chunk, long usedBytes);
 
     /**
-     * Decides where the replicas of a segment go. This and nothing else is timed.
+     * Chooses nodes for the replicas of one extent. Only this method is timed.
      *
-     * @return how many the policy gave, and none when it refused with an exception.
+     * @return the number of nodes chosen; 0 if the policy refused.
      */
     int choose(int replicas, long segmentBytes);
 
     /**
-     * Where a replica of the last decision goes.
+     * Returns the chunk index of one replica of the last decision.
      *
-     * @param replica below what {@link #choose} returned.
-     * @return index of the chunk.
+     * @param replica an index below the result of {@link #choose}.
      */
     int chosen(int replica);
 
-    /** Notes that the last decision is carried out, where the system does so before the node reports it. */
+    /** Records the last decision as a pending write, if the system tracks those. */
     default void accept() {}
 
     @Override

@@ -1,15 +1,15 @@
 package io.stowage.bench.peers;
 
-/** A measurement that could not be made, in one line that says what to do. */
+/** A failed measurement, with a one-line message for the user. */
 public final class PeerException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** With a message for people. */
+    /** Creates an exception with a message for the user. */
     public PeerException(final String message) {
         super(message);
     }
 
-    /** With a message for people and what stands behind it. */
+    /** Creates an exception with a message for the user and a cause. */
     public PeerException(final String message, final Throwable cause) {
         super(message, cause);
     }

@@ -3,17 +3,17 @@ package io.stowage.bench.peers;
 import org.apache.hadoop.hdds.utils.HddsVersionInfo;
 import org.apache.hadoop.util.VersionInfo;
 
-/** The policies that can be measured, and what each of them promises. */
+/** The policies that can be measured, and their properties. */
 enum PeerKind {
     /** Ozone's default: two replicas in a rack, the third in another. */
     OZONE_RACK_AWARE("ozone-rack-aware", false, 2),
     /** Ozone's policy for erasure coding: each replica in a rack of its own. */
     OZONE_RACK_SCATTER("ozone-rack-scatter", false, 3),
-    /** Ozone's choice of the emptier of two, which knows no racks. */
+    /** Ozone's capacity policy, which picks the emptier of two nodes and ignores racks. */
     OZONE_CAPACITY("ozone-capacity", true, 1),
     /** HDFS's default: one replica in a rack, two in another. */
     HDFS_DEFAULT("hdfs-default", false, 2),
-    /** The default with the emptier of two nodes preferred. */
+    /** HDFS's default policy with a preference for the emptier of two nodes. */
     HDFS_AVAILABLE_SPACE("hdfs-available-space", true, 2);
 
     private final String label;
@@ -39,12 +39,12 @@ enum PeerKind {
         return label;
     }
 
-    /** Whether it weighs free space when it chooses, beyond leaving out what has no room. */
+    /** Returns whether the policy weighs free space, beyond skipping full nodes. */
     boolean considersCapacity() {
         return considersCapacity;
     }
 
-    /** On how many racks it wants three replicas to be. */
+    /** Returns the number of racks over which the policy aims to spread three replicas. */
     int promisedRacks() {
         return promisedRacks;
     }

@@ -10,8 +10,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * Measures the placement of one other system and prints a JSON object, on one line, for each measurement. Whatever else there is to say goes to
- * standard error.
+ * Measures another system's placement, and prints one line of JSON per measurement. All other output goes to standard
+ * error.
  */
 @Command(
         name = "peers",
@@ -26,17 +26,17 @@ public final class PeerMain implements Runnable {
 
     private PeerMain() {}
 
-    /** Makes one measurement and ends the process with its status. */
+    /** Runs one command, and exits with its status. */
     public static void main(final String[] args) {
         final PrintStream stdout = System.out;
-        // The libraries may print; standard output is for the figures alone.
+        // Keep library output out of the JSON on standard output.
         System.setOut(System.err);
         final PrintWriter out = new PrintWriter(stdout, true, StandardCharsets.UTF_8);
         final PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         System.exit(run(out, err, args));
     }
 
-    /** Makes one measurement: 0 done, 1 failed, 2 wrong usage. */
+    /** Runs one command. Returns 0 on success, 1 on failure and 2 for a usage error. */
     public static int run(final PrintWriter out, final PrintWriter err, final String... args) {
         return new CommandLine(new PeerMain())
                 .setOut(out)

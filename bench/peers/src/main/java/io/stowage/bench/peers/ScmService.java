@@ -28,8 +28,9 @@ import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Ozone's storage container manager in this process, as the only member of its Ratis group. It does less for a block than the others: it chooses no nodes but
- * one of the pipelines that it built beforehand, and its log gets only each thousandth id. Blocks are recorded by the Ozone manager, which does not run here.
+ * An in-process Ozone Storage Container Manager, as the only member of its Ratis group. It does less work per block
+ * than the other systems: it picks a prebuilt pipeline instead of nodes, and logs only every thousandth id. Blocks are
+ * recorded by the Ozone Manager, which does not run here.
  */
 final class ScmService implements Service {
     private static final ReplicationConfig THREE = RatisReplicationConfig.getInstance(ReplicationFactor.THREE);
@@ -56,7 +57,7 @@ final class ScmService implements Service {
         } catch (final AuthenticationException e) {
             throw new PeerException("Ozone could not log in: " + e.getMessage(), e);
         }
-        // The log alone: the rest would serve nobody.
+        // Start only the replicated log. The other servers would have no clients.
         manager.getScmHAManager().getRatisServer().start();
         while (!manager.getScmContext().isLeaderReady()) {
             Thread.sleep(POLL_MS);
@@ -83,7 +84,7 @@ final class ScmService implements Service {
         configuration.set(ScmConfigKeys.OZONE_SCM_STALENODE_INTERVAL, "4h");
         configuration.set(ScmConfigKeys.OZONE_SCM_DEADNODE_INTERVAL, "8h");
         configuration.setBoolean(HddsConfigKeys.HDDS_SCM_SAFEMODE_ENABLED, false);
-        // The fewest pipelines and containers that use all nodes: it goes through them for each block.
+        // Use the fewest pipelines and containers that cover all nodes, because the SCM scans them for each block.
         configuration.setBoolean(ScmConfigKeys.OZONE_SCM_PIPELINE_AUTO_CREATE_FACTOR_ONE, false);
         configuration.setInt(ScmConfigKeys.OZONE_DATANODE_PIPELINE_LIMIT, 1);
         configuration.setInt(ScmConfigKeys.OZONE_SCM_PIPELINE_OWNER_CONTAINER_COUNT, 1);
@@ -107,7 +108,10 @@ final class ScmService implements Service {
         }
     }
 
-    /** It builds them by itself. They are opened as if their nodes had reported them, and get their container, so that no turn pays for that. */
+    /**
+     * Waits for the SCM to build its pipelines, then opens them and creates their containers, so that this work is not
+     * measured.
+     */
     private void openPipelines(final int count) throws IOException, InterruptedException {
         final PipelineManager pipelines = manager.getPipelineManager();
         while (pipelines.getPipelines().size() < count) {
@@ -135,7 +139,7 @@ final class ScmService implements Service {
 
     @Override
     public void clear() {
-        // It keeps nothing of a block.
+        // The SCM stores nothing per block.
     }
 
     @Override

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code serve}: a service as a whole, which stays warm while others have their turn. */
+/** The {@code serve} command, which keeps a whole service running and warm between measurements. */
 @Command(
         name = "serve",
         mixinStandardHelpOptions = true,
@@ -39,7 +39,7 @@ final class ServeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        // A service formats what it is given.
+        // The service formats the directory, which would destroy existing data.
         if (Files.exists(directory)) {
             throw new PeerException(directory + " exists; choose a new directory");
         }

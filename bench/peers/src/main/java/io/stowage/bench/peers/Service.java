@@ -3,22 +3,25 @@ package io.stowage.bench.peers;
 import java.io.IOException;
 import java.util.List;
 
-/** The service of another system as a whole, with its log on a disk, among made-up data nodes. */
+/** Another system's whole allocation service, with its log on disk and simulated DataNodes. */
 interface Service extends AutoCloseable {
-    /** Of a block, as of an extent of Stowage in the same comparison: so small that the cluster does not fill up. */
+    /**
+     * The block size, equal to Stowage's extent size in this comparison. It is small so that the cluster does not fill
+     * up.
+     */
     long BLOCK_BYTES = 1 << 20;
 
     /** Replicas of every block. */
     int REPLICAS = 3;
 
-    /** One thread's way to ask. */
+    /** A client for use by one thread. */
     @FunctionalInterface
     interface Client {
-        /** Returns once so many blocks are placed, each on different nodes, and answered; throws otherwise. */
+        /** Allocates blocks and waits for the replies. Throws unless each block is on three distinct nodes. */
         void place(int blocks) throws IOException;
     }
 
-    /** Short of nodes, a service may answer with fewer replicas instead of refusing. */
+    /** Throws unless there are three distinct nodes. A service may return fewer replicas instead of refusing. */
     static void requireDistinct(final List<?> nodes) {
         if (nodes.size() != REPLICAS
                 || nodes.get(0).equals(nodes.get(1))
@@ -28,16 +31,16 @@ interface Service extends AutoCloseable {
         }
     }
 
-    /** Prepares a client for one turn, off the clock. */
+    /** Creates a client for one measurement. Not timed. */
     Client client() throws IOException;
 
-    /** Drops what the clients of a turn have made, off the clock. */
+    /** Deletes what the clients have created. Not timed. */
     void clear() throws IOException;
 
-    /** Records that its log got so far. */
+    /** Returns the number of log records written so far. */
     long records();
 
-    /** Times that it forced its log so far. */
+    /** Returns the number of log syncs so far. */
     long syncs();
 
     @Override

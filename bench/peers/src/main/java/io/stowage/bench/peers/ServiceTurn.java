@@ -10,14 +10,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * What a service did in one slice of time.
+ * The results of one measurement interval of a service.
  *
- * @param extents blocks that were placed and answered.
- * @param records that its log got meanwhile.
- * @param syncs   times that it forced the log meanwhile.
+ * @param extents the number of blocks placed and acknowledged.
+ * @param records the number of log records written.
+ * @param syncs the number of log syncs.
  */
 record ServiceTurn(long extents, long elapsedNs, long records, long syncs) {
-    /** Each client has a thread, which sleeps while it waits for an answer. It asks at least once, and again until the time is over. */
+    /**
+     * Measures one interval. Each client has its own thread, and makes blocking requests until the time is up, at least
+     * one.
+     */
     static ServiceTurn take(final Service service, final int clients, final int blocks, final long sliceNs)
             throws IOException, InterruptedException {
         final List<Service.Client> all = new ArrayList<>();

@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code time}: how long a decision takes. */
+/** The {@code time} command, which measures the time per placement decision. */
 @Command(
         name = "time",
         mixinStandardHelpOptions = true,

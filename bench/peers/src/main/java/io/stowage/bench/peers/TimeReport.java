@@ -3,24 +3,23 @@ package io.stowage.bench.peers;
 import java.util.List;
 
 /**
- * How long decisions take.
+ * The timing results of one policy.
  *
- * @param version           of its library.
- * @param considersCapacity whether it weighs free space when it chooses.
- * @param promisedRacks     on how many racks it wants three replicas to be.
- * @param chunks            in the cluster.
- * @param fullPercent       share of them that is full.
- * @param seed              of what this program draws; the policies draw from sources that cannot be seeded.
- * @param feasible          whether three chunks have room.
- * @param warmUpDecisions   made before, none of them timed, all of them checked.
- * @param faultyDecisions   of these, that named a chunk twice or one without room.
- * @param decisionsPerBatch timed in one go; fewer than asked for if the policy is slow.
- * @param failures          of these, that were refused or gave fewer than three.
- * @param nsPerDecision     median of the batches.
- * @param minNsPerDecision  the fastest batch.
- * @param cpuNsPerDecision  median of the batches, of the processor's time: tells a slow policy from a busy machine.
- * @param bytesPerDecision  allocated on the heap.
- * @param batches           ns a decision in each batch.
+ * @param version the version of the policy's library.
+ * @param considersCapacity whether the policy weighs free space.
+ * @param promisedRacks the number of racks over which the policy aims to spread three replicas.
+ * @param fullPercent the percentage of chunks that are full.
+ * @param seed the benchmark's random seed; the policies themselves cannot be seeded.
+ * @param feasible whether at least three chunks have free space.
+ * @param warmUpDecisions decisions that were checked but not timed.
+ * @param faultyDecisions warm-up decisions that chose a full chunk, or one chunk twice.
+ * @param decisionsPerBatch the batch size, which is reduced for a slow policy.
+ * @param failures timed decisions that returned fewer than three chunks.
+ * @param nsPerDecision the median elapsed time over the batches.
+ * @param minNsPerDecision the time in the fastest batch.
+ * @param cpuNsPerDecision the median CPU time, which distinguishes a slow policy from a busy machine.
+ * @param bytesPerDecision heap bytes allocated.
+ * @param batches the nanoseconds per decision of each batch.
  */
 record TimeReport(
         String peer,

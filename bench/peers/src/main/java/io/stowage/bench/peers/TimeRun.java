@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Times a policy in a cluster of which a part is full. The policy is warmed up first, and each batch lasts as long as time allows. */
+/** Times a policy on a cluster with some full chunks. After a warm-up, batches are sized to fit the time limit. */
 final class TimeRun {
     static final int REPLICA_COUNT = 3;
 
@@ -16,7 +16,7 @@ final class TimeRun {
     private static final int WARM_UP_DECISIONS = 20_000;
     private static final int FEWEST_DECISIONS = 3;
 
-    /** Reading the time of the processor is slow. */
+    /** The number of decisions between reads of the CPU clock, which is slow. */
     private static final int CLOCK_EVERY = 16;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -28,12 +28,12 @@ final class TimeRun {
     private int faultyDecisions;
 
     /**
-     * How long a measurement may be.
+     * The limits of a measurement.
      *
-     * @param decisionsPerBatch at most.
-     * @param warmUpNs          of the processor, and up to twice as much if {@value TimeRun#WARM_UP_DECISIONS} decisions take longer; three times as much by the clock
-     *     at most.
-     * @param measureNs         for all batches, about.
+     * @param decisionsPerBatch the maximum batch size.
+     * @param warmUpNs the CPU time of the warm-up, extended up to twofold to reach {@value TimeRun#WARM_UP_DECISIONS}
+     *     decisions. Elapsed time is limited to three times this value.
+     * @param measureNs the approximate total time of all batches.
      */
     record Limits(int decisionsPerBatch, int batchCount, long warmUpNs, long measureNs) {
         static Limits of(
@@ -64,7 +64,7 @@ final class TimeRun {
                 roomyChunks += chunk.isFull(fullPercent) ? 0 : 1;
             }
             final int warmUpDecisions = check(peer, limits.warmUpNs(), WARM_UP_DECISIONS);
-            // How fast it is when it is warm.
+            // Estimate the speed after the warm-up, to size the batches.
             final long startNs = System.nanoTime();
             final int probes = check(peer, limits.warmUpNs() / 10, 1);
             final long nsPerDecision = (System.nanoTime() - startNs) / probes;
@@ -73,8 +73,9 @@ final class TimeRun {
     }
 
     /**
-     * Makes decisions for a time of the processor, and for up to twice as long if they are too few: on a busy machine the compiler
-     * needs longer as well. The clock ends it in any case.
+     * Makes and checks decisions for the given CPU time, or up to twice as long if there were too few, and returns
+     * their number. CPU time is used because the JIT compiler also needs longer on a busy machine. Elapsed time is
+     * limited too.
      */
     private int check(final Peer peer, final long forCpuNs, final int decisionsAtLeast) {
         final long startNs = System.nanoTime();

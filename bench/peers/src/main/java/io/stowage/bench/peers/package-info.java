@@ -1,9 +1,9 @@
 /**
- * The placement policies of other systems on a cluster that the placement benchmark describes: how long a decision takes, and how
- * evenly the cluster fills up.
+ * Measures the decision time and fill evenness of other systems' placement policies, on a cluster supplied by the
+ * placement benchmark.
  *
- * <p>{@link io.stowage.bench.peers.PeerMain} is a program of its own and is called as a child process, so that nothing of Stowage
- * depends on Hadoop. {@link io.stowage.bench.peers.Peer} is all that a measurement knows of a policy.
+ * <p>{@link io.stowage.bench.peers.PeerMain} runs as a child process, so that Stowage does not depend on Hadoop. Each
+ * policy implements {@link io.stowage.bench.peers.Peer}.
  */
 @NullMarked
 package io.stowage.bench.peers;

@@ -7,18 +7,18 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of Hadoop's RPC without its wire. The name node does not make such a call wait for the edit log: it holds back the answer until the edit is forced,
- * so one thread can have many under way, as its handlers do. The answer can be caught only in this package.
+ * An in-process Hadoop RPC call. The NameNode defers the reply until the edit is synced instead of blocking, so one
+ * thread can have many calls in flight, as RPC handlers do. The reply hook is package-private, hence this package.
  */
 @NullMarked
 public final class LocalCall extends Server.Call {
     private final UserGroupInformation user;
     private final CompletableFuture<Boolean> sent = new CompletableFuture<>();
 
-    /** What a handler would run. */
+    /** The operation that an RPC handler would run. */
     @FunctionalInterface
     public interface Procedure<T> {
-        /** The answer, which is not yet durable. */
+        /** Runs the operation, and returns its result, which is not yet durable. */
         T run() throws IOException;
     }
 
@@ -33,7 +33,7 @@ public final class LocalCall extends Server.Call {
         this.user = user;
     }
 
-    /** Runs a procedure on this thread. Its answer is there when the server would send it. */
+    /** Runs a procedure on this thread. The future completes when the server would send the reply. */
     public static <T> CompletableFuture<T> handle(final UserGroupInformation user, final Procedure<T> procedure)
             throws IOException {
         final LocalCall call = new LocalCall(user);

@@ -9,7 +9,7 @@ final class Clusters {
 
     private Clusters() {}
 
-    /** Two zones, whose racks have the same names, of 1, 2 and 4 TiB chunks; the rank of a chunk is its index. */
+    /** Returns two zones with the same rack names, and chunks of 1, 2 and 4 TiB. A chunk's rank is its index. */
     static Cluster mixed(final int racksPerZone, final int chunksPerRack) {
         final List<Chunk> chunks = new ArrayList<>();
         for (int zone = 0; zone < 2; zone++) {

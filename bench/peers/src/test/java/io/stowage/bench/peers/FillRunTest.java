@@ -39,7 +39,7 @@ final class FillRunTest {
 
     @Test
     void shouldEndWhenThePolicyOnlyRefuses() {
-        // Two chunks have no room for a third replica.
+        // Two chunks cannot hold three replicas.
         final FillReport report =
                 new FillRun(PeerKind.HDFS_DEFAULT, Clusters.mixed(1, 1), new FillRun.Options(0.5, 50, 1, 30, 1)).run();
 

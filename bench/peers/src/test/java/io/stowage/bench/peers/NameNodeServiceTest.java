@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class NameNodeServiceTest {
     private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /** The block's id, its generation stamp, and the block in its file. */
+    /** One edit each allocates the block id, sets the generation stamp, and adds the block to its file. */
     private static final int EDITS_PER_BLOCK = 3;
 
     @TempDir

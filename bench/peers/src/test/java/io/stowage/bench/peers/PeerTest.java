@@ -52,7 +52,7 @@ final class PeerTest {
         try (Peer peer = kind.open()) {
             addAll(peer, cluster, 0);
             for (int i = 0; i < 12; i++) {
-                // More than fits is as full as full.
+                // Usage above the capacity must also count as full.
                 peer.report(i, cluster.chunk(i).capacityBytes() + SEGMENT_BYTES * (i % 2));
             }
 
@@ -105,7 +105,7 @@ final class PeerTest {
         }
     }
 
-    /** A decision, with the repetition that a caller of a policy that gives up has to do. */
+    /** Returns the chunks of one decision, retrying if the policy gives up. */
     private static Set<Integer> chosen(final Peer peer) {
         int given = 0;
         for (int attempt = 0; attempt < 100 && given < 3; attempt++) {

@@ -18,7 +18,7 @@ final class ServeCommandTest {
     @TempDir
     private Path folder = Path.of("");
 
-    /** In a process of its own, as the benchmark runs it: Ozone's metrics can be registered only once. */
+    /** Uses a separate process, as the benchmark does, because Ozone's metrics can be registered only once per JVM. */
     @Test
     void shouldAnswerEachLineAndEndWithItsInput() throws IOException, InterruptedException {
         final Path errors = folder.resolve("errors");

@@ -1,4 +1,4 @@
-/** Tests of the peers; they run with the profile of the module only. */
+/** Tests of the peer benchmarks. They run only with the Maven profile {@code peers}. */
 @NullMarked
 package io.stowage.bench.peers;
 

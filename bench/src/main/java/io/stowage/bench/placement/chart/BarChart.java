@@ -10,8 +10,8 @@ import org.knowm.xchart.XYSeries;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
 /**
- * A bar for each policy, from zero to the right, with its name and figure at its end. The bars are thick lines: XChart's own bars
- * have one colour, and their names beside them where long ones overlap.
+ * Draws a horizontal bar per policy, labelled at its end. The bars are thick lines, because XChart's own bars share one
+ * colour and their long labels overlap.
  */
 final class BarChart {
     private static final int BAR_HEIGHT = 46;

@@ -10,11 +10,7 @@ import org.knowm.xchart.XYChart;
 public final class DurableChart {
     private DurableChart() {}
 
-    /**
-     * Writes the picture of a run.
-     *
-     * @param directory to write to; made where it is not there.
-     */
+    /** Writes {@code load-peers.svg}, creating the directory if needed. */
     public static void write(final DurableReport report, final Path directory) {
         final List<BarChart.Bar> bars = report.figures().stream()
                 .map(each -> new BarChart.Bar(

@@ -14,9 +14,12 @@ import org.knowm.xchart.ChartEncoder;
 import org.knowm.xchart.internal.chartpart.IChart;
 import org.knowm.xchart.style.AxesChartStyler;
 
-/** How all charts look: a policy has the same colour in each, ours the only strong one. */
+/**
+ * The shared style and SVG output of all charts. Each policy has the same colour in every chart, and Stowage's is the
+ * most prominent.
+ */
 public final class Look {
-    /** Of every picture, pixels. */
+    /** The width of every chart in pixels. */
     public static final int WIDTH = 920;
 
     private static final Color OURS = new Color(0xC2410C);
@@ -26,7 +29,7 @@ public final class Look {
     private static final String FAMILY = Font.SANS_SERIF;
     private static final int LABEL_SIZE = 13;
 
-    /** Blue and green shades of those who do not see capacity, and purple ones of those who do. */
+    /** Placement policies that ignore free space are blue or green, and those that consider it are purple. */
     private static final Map<String, Color> COLORS = Map.of(
             "stowage", OURS,
             "crush", new Color(0x4B5563),
@@ -43,7 +46,7 @@ public final class Look {
 
     private Look() {}
 
-    /** Colour of a policy. */
+    /** Returns a policy's colour. */
     public static Color color(final String policy) {
         return COLORS.getOrDefault(policy, OTHERS);
     }
@@ -62,12 +65,12 @@ public final class Look {
         return new Font(FAMILY, Font.PLAIN, LABEL_SIZE);
     }
 
-    /** Without exponents. */
+    /** Formats an axis value without an exponent. */
     static String number(final double value) {
         return String.format(Locale.ROOT, value < 10 && value != Math.rint(value) ? "%.1f" : "%,.0f", value);
     }
 
-    /** Has a chart look like the others. */
+    /** Applies the shared style. */
     public static void apply(final AxesChartStyler styler) {
         styler.setLocale(Locale.ROOT);
         styler.setChartBackgroundColor(Color.WHITE);

@@ -4,7 +4,7 @@ import java.awt.Color;
 import java.awt.Graphics2D;
 import org.knowm.xchart.internal.chartpart.Annotation;
 
-/** A text in a colour of its own, to the right of a point or above it. XChart's own texts have one colour for all. */
+/** A coloured label to the right of a point. XChart's own annotations all share one colour. */
 final class Name extends Annotation {
     private static final int GAP = 12;
     private static final int HALF_HEIGHT = 5;

@@ -1,4 +1,4 @@
-/** The figures of a run as pictures: SVG, readable on white. */
+/** Draws benchmark results as SVG charts on a white background. */
 @NullMarked
 package io.stowage.bench.placement.chart;
 

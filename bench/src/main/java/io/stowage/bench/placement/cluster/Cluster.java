@@ -5,16 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** All chunks of a cluster of the shape of {@link FleetShape}. */
+/** The chunks of a generated cluster. */
 public record Cluster(List<ClusterChunk> chunks) {
     private static final int PERCENT = 100;
 
-    /** Keeps what is given. */
+    /** Makes defensive copies. */
     public Cluster {
         chunks = List.copyOf(chunks);
     }
 
-    /** A cluster in which, for any P, P percent of the chunks are full, scattered over racks and sizes. */
+    /**
+     * Generates a cluster with the {@link FleetShape} topology. Ranks are random, so any percentage of full chunks is
+     * scattered over racks and sizes.
+     */
     public static Cluster generate(final int count, final long seed) {
         final FleetShape shape = new FleetShape(count);
         final int[] order = shuffled(count, seed);
@@ -28,11 +31,7 @@ public record Cluster(List<ClusterChunk> chunks) {
         return new Cluster(chunks);
     }
 
-    /**
-     * Numbers in random order.
-     *
-     * @param count of them, from 0.
-     */
+    /** Returns the numbers from 0 to {@code count - 1} in random order. */
     public static int[] shuffled(final int count, final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final int[] order = new int[count];
@@ -44,26 +43,22 @@ public record Cluster(List<ClusterChunk> chunks) {
         return order;
     }
 
-    /** How many chunks. */
+    /** Returns the number of chunks. */
     public int size() {
         return chunks.size();
     }
 
-    /** Racks in the order in which they appear. */
+    /** Returns the rack names in order of first appearance. */
     public List<String> racks() {
         return chunks.stream().map(ClusterChunk::rack).distinct().toList();
     }
 
-    /** Capacity of all chunks, bytes. */
+    /** Returns the capacity of all chunks. */
     public long totalBytes() {
         return chunks.stream().mapToLong(ClusterChunk::capacityBytes).sum();
     }
 
-    /**
-     * Chunks that are not full.
-     *
-     * @param fullPercent share of the chunks that is full.
-     */
+    /** Returns the number of chunks with free space when {@code fullPercent} percent are full. */
     public int notFull(final int fullPercent) {
         return (int) chunks.stream().filter(chunk -> !chunk.isFull(fullPercent)).count();
     }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A cluster as a table of text: a header that starts with {@code #}, then a line a chunk, columns separated by tabs. */
+/** Reads and writes a cluster as tab-separated text, with a {@code #} header and one line per chunk. */
 public final class ClusterFile {
     private static final String HEADER = "#index\tzone\track\tnode\tcapacityBytes\tfullRank";
     private static final int COLUMNS = 6;
@@ -39,7 +39,7 @@ public final class ClusterFile {
     /**
      * Reads a cluster.
      *
-     * @throws BenchException where a line is not of this form.
+     * @throws BenchException if the file is unreadable or a line has the wrong number of columns.
      */
     public static Cluster read(final Path file) {
         final List<ClusterChunk> chunks = new ArrayList<>();

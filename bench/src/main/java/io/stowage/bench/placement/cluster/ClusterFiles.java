@@ -5,17 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * A cluster and where it is written.
- *
- * @param crushMap text of a CRUSH map.
- */
+/** A generated cluster, with the paths of its tab-separated table and its CRUSH map source. */
 public record ClusterFiles(Cluster cluster, Path table, Path crushMap, Path directory) {
-    /**
-     * Generates a cluster and writes both files.
-     *
-     * @param directory to write to; made where it is not there.
-     */
+    /** Generates a cluster and writes both files, creating the directory if needed. */
     public static ClusterFiles write(final int chunks, final long seed, final Path directory) {
         final Cluster cluster = Cluster.generate(chunks, seed);
         final Path table = directory.resolve("cluster-" + chunks + ".tsv");

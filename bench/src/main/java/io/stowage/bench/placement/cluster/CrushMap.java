@@ -13,12 +13,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A cluster as a CRUSH map, for {@code crushtool -c}: a root, its zones, racks, and a device for each chunk, all of them straw2
- * buckets, with the tunables that Ceph has by default, and one rule: replicas on distinct racks. A device is alone on its node,
- * so that there are no hosts between it and its rack, and CRUSH is spared a level.
+ * Writes a cluster as a CRUSH map for {@code crushtool -c}. It has straw2 buckets for the root, zones and racks, one
+ * device per chunk, Ceph's default tunables, and a rule that puts replicas on distinct racks. Each node has one device,
+ * so the host level is omitted, which saves CRUSH some work.
  */
 public final class CrushMap {
-    /** A weight is a fixed-point number of 16 bits before and 16 behind the point; the root holds the sum of all. */
+    /** CRUSH weights are 16.16 fixed-point numbers, and the root's weight is the sum of all. */
     private static final double MAX_WEIGHT = 65_535;
 
     private static final List<String> HEAD = List.of(
@@ -63,7 +63,7 @@ public final class CrushMap {
         }
     }
 
-    /** TiB to weights; halved until the root's weight fits. */
+    /** Returns the weight per TiB, halved until the root's weight fits. */
     private static double scale(final Cluster cluster) {
         final double total = (double) cluster.totalBytes() / FleetShape.UNIT_BYTES;
         double scale = 1;

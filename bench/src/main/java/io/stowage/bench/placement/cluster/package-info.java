@@ -1,6 +1,6 @@
 /**
- * The generated cluster on which policies are compared, and the two files that carry it to other programs: a tab separated
- * table and a CRUSH map. Values only; no engine, no process.
+ * The generated clusters on which policies are compared, and their file formats for other programs: a tab-separated
+ * table and a CRUSH map.
  */
 @NullMarked
 package io.stowage.bench.placement.cluster;

@@ -3,16 +3,13 @@ package io.stowage.bench.placement.figure;
 import java.util.Arrays;
 
 /**
- * How even the utilisations of chunks are.
+ * Statistics of the chunks' utilisations, where 1 is full.
  *
- * @param mean     of the chunks, each counting the same whatever its size.
- * @param max      of the fullest.
- * @param min      of the emptiest.
- * @param stddev   around the mean.
- * @param overfull chunks above 1.
+ * @param mean the mean, not weighted by capacity.
+ * @param overfull the number of chunks above 1.
  */
 public record Evenness(double mean, double max, double min, double stddev, long overfull) {
-    /** Sums utilisations up. */
+    /** Computes the statistics. */
     public static Evenness of(final double[] utilisations) {
         final double mean = Arrays.stream(utilisations).average().orElse(0);
         double max = 0;
@@ -28,7 +25,7 @@ public record Evenness(double mean, double max, double min, double stddev, long 
         return new Evenness(mean, max, min, Math.sqrt(squares / utilisations.length), overfull);
     }
 
-    /** The figure that the target is about: 1 where all chunks are filled to the same share. */
+    /** Returns the highest utilisation divided by the mean; 1 is perfectly even. */
     public double maxOverMean() {
         return max / mean;
     }

@@ -1,11 +1,9 @@
 package io.stowage.bench.placement.figure;
 
 /**
- * What clusters of any fill answered to requests of any shape, until nothing fitted any more.
+ * Results of sending random requests to randomly filled clusters.
  *
- * @param clusters              how many, each of its own seed.
- * @param requests              that were made.
- * @param refusedThoughFeasible of these, refused although enough nodes had room.
- * @param brokenRules           locations on an unusable or overfull chunk or on a node twice.
+ * @param refusedThoughFeasible requests refused although enough nodes had free space.
+ * @param brokenRules segments placed on an unusable or overfull chunk, or on the node of a sibling.
  */
 public record Feasibility(int clusters, long requests, long refused, long refusedThoughFeasible, long brokenRules) {}

@@ -5,19 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long decisions took, as every contestant prints it.
+ * The decision times of one policy, with the same fields as the peers' JSON.
  *
- * @param peer              name of the policy.
- * @param version           of the program it comes from; null: not told.
- * @param considersCapacity whether the policy looks at how full chunks are.
- * @param chunks            of the cluster.
- * @param fullPercent       share of them that is full.
- * @param decisions         that were measured.
- * @param nsPerDecision     median over the batches.
- * @param minNsPerDecision  of the fastest batch.
- * @param cpuNsPerDecision  median of the processor's time: what is left when the waiting for a processor is taken off.
- * @param bytesPerDecision  garbage; negative where it cannot be seen.
- * @param batches           ns a decision in each batch.
+ * @param peer the policy's name.
+ * @param version the version of its library, or null if unknown.
+ * @param considersCapacity whether the policy weighs free space.
+ * @param fullPercent the percentage of chunks that are full.
+ * @param nsPerDecision the median elapsed time over the batches.
+ * @param minNsPerDecision the time in the fastest batch.
+ * @param cpuNsPerDecision the median CPU time.
+ * @param bytesPerDecision heap bytes allocated; negative if not measurable.
+ * @param batches the nanoseconds per decision of each batch.
  */
 public record Timing(
         String peer,
@@ -32,19 +30,17 @@ public record Timing(
         double cpuNsPerDecision,
         double bytesPerDecision,
         List<Double> batches) {
-    /** What a contestant without a heap of ours says about garbage. */
+    /** The allocation figure of a policy that does not run in a JVM. */
     public static final double UNSEEN = -1;
 
-    /** Keeps what is given. */
+    /** Makes defensive copies. */
     public Timing {
         batches = List.copyOf(batches);
     }
 
     /**
-     * Takes the turns of one policy on one cluster together.
-     *
-     * @param turns at least one.
-     * @return median and minimum over the batches of all turns, the median of their garbage, sums of what was counted.
+     * Combines one or more rounds of the same policy and cluster. Counts are summed, and other figures are medians or
+     * minimums.
      */
     public static Timing of(final List<Timing> turns) {
         final Timing first = turns.getFirst();
@@ -65,7 +61,7 @@ public record Timing(
                 batches);
     }
 
-    /** Whether most of the decisions failed, so that the time is that of refusing: true: no time of decisions. */
+    /** Returns whether most decisions failed, in which case the time measures refusals and is not comparable. */
     public boolean isFailing() {
         return failures * 2 > decisions;
     }

@@ -1,17 +1,18 @@
 package io.stowage.bench.placement.figure;
 
 /**
- * What small sites of unequal nodes hold by one policy, and what of a lost node can be rebuilt. Shares are of the extents that fit.
+ * How much one policy can place on small sites of unequal nodes, and rebuild after a node is lost. Fractions are
+ * relative to the optimal number of extents.
  *
- * @param meanPlaced           share placed until the first refusal, with no room kept; mean of the sites.
- * @param worstPlaced          the same, of the worst site.
- * @param sitesBelow99Percent  sites with a share below 0.99.
- * @param roomKept             how new data then leaves room for a rebuild.
- * @param meanPlacedWithRoom   share placed with that; mean of the sites.
- * @param losses               of a node, each node of each site once.
- * @param lossesRebuilt        of these, losses of which every segment found a place again.
- * @param segmentsLost         in all losses.
- * @param segmentsWithoutPlace of these, segments that found none.
+ * @param meanPlaced the mean fraction placed before the first refusal, without headroom.
+ * @param worstPlaced the same fraction for the worst site.
+ * @param sitesBelow99Percent the number of sites with a fraction below 0.99.
+ * @param roomKept a description of the policy's rebuild headroom.
+ * @param meanPlacedWithRoom the mean fraction placed with that headroom.
+ * @param losses the number of simulated node losses, one per node.
+ * @param lossesRebuilt losses for which every segment found a destination.
+ * @param segmentsLost the segments lost in all losses.
+ * @param segmentsWithoutPlace lost segments that found no destination.
  */
 public record UnequalSites(
         String policy,

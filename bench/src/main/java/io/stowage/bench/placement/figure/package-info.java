@@ -1,4 +1,4 @@
-/** What one policy showed on one cluster: its time and its evenness. The same records for ours and for others'. */
+/** Result records of the placement benchmark, shared by Stowage and the peers. */
 @NullMarked
 package io.stowage.bench.placement.figure;
 

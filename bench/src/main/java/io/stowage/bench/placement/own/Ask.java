@@ -1,23 +1,22 @@
 package io.stowage.bench.placement.own;
 
 /**
- * What one extent of a request is to be.
+ * The shape of a reservation request.
  *
- * @param name             of the row in a report.
- * @param replicas         0: erasure coded.
- * @param data             k of EC(k,m); 0: replicas.
- * @param parity           m of EC(k,m).
- * @param segmentBytes     nominal size of a segment; 0: by extent size and coding.
- * @param extentsPerRequest how many of them a request asks for.
+ * @param name the row's name in the report.
+ * @param replicas the number of replicas, or 0 for erasure coding.
+ * @param data the number of data shards, or 0 for replicas.
+ * @param parity the number of parity shards.
+ * @param segmentBytes the nominal segment size, or 0 to derive it from the extent size and coding.
  */
 public record Ask(String name, int replicas, int data, int parity, long segmentBytes, int extentsPerRequest) {
-    /** Our name where 64 decisions share a request. */
+    /** The row for three replicas with 64 extents per request. */
     public static final String BATCHED = "stowage";
 
-    /** Our name where each decision is a request of its own. */
+    /** The row for three replicas with one extent per request. */
     public static final String SINGLE = "stowage-single";
 
-    /** Our name for shards. */
+    /** The row for EC 8+3 with 64 extents per request. */
     public static final String CODED = "stowage-ec-8-3";
 
     private static final int BATCH = 64;
@@ -26,7 +25,7 @@ public record Ask(String name, int replicas, int data, int parity, long segmentB
     private static final int PARITY = 3;
     private static final long EXTENT_BYTES = 256L << 20;
 
-    /** What a name stands for. */
+    /** Returns the request shape for a row name. */
     public static Ask named(final String name) {
         return switch (name) {
             case BATCHED -> replicas(name, REPLICAS, EXTENT_BYTES, BATCH);
@@ -45,7 +44,7 @@ public record Ask(String name, int replicas, int data, int parity, long segmentB
         return new Ask(name, 0, data, parity, segmentBytes, extentsPerRequest);
     }
 
-    /** Segments of an extent, each on a node of its own. */
+    /** Returns the number of segments per extent. */
     public int segments() {
         return replicas + data + parity;
     }

@@ -8,8 +8,8 @@ import io.stowage.codecs.ConfigKey;
 import java.util.SplittableRandom;
 
 /**
- * Asks clusters of any fill for extents of any shape until little fits any more, and does the sums itself: nothing that fits
- * may be refused, and nothing may be granted that does not fit. Headrooms are off, so that room is room.
+ * Sends random requests to randomly filled clusters, and tracks free space independently. A request that fits must be
+ * granted, and one that does not must be refused. Headroom is off, so all free space is usable.
  */
 public final class FeasibilityCheck {
     private static final int MAX_REQUESTS = 20_000;
@@ -37,11 +37,7 @@ public final class FeasibilityCheck {
         indexOfId = new int[own.maxId() + 1];
     }
 
-    /**
-     * Checks clusters one after the other.
-     *
-     * @param seed of the first; the others have the following ones.
-     */
+    /** Checks several clusters, generated from consecutive seeds starting at {@code seed}. */
     public static Feasibility run(final int chunks, final int clusters, final long seed) {
         long requests = 0;
         long refused = 0;
@@ -119,7 +115,10 @@ public final class FeasibilityCheck {
         return count;
     }
 
-    /** Every chunk is a node here, so that a chunk twice is a node twice. */
+    /**
+     * Accounts for a grant, and counts rule violations. Each node has one chunk, so a repeated chunk is a repeated
+     * node.
+     */
     private void take(final Ask ask) {
         for (int segment = 0; segment < locations.count(); segment++) {
             final int index = indexOfId[locations.chunk(segment)];

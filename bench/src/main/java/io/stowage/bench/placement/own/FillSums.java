@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Our own sums of what the replies said: segments on each chunk, and where the replicas of each extent stand. */
+/** Tracks the segments per chunk and each extent's replica locations from the replies, independently of the engine. */
 final class FillSums {
     private static final int REPLICAS = 3;
 
@@ -42,7 +42,7 @@ final class FillSums {
         chunks.add(chunk);
     }
 
-    /** An extent of three replicas was granted. */
+    /** Records a granted extent by the chunk indexes of its three replicas. */
     void granted(final int first, final int second, final int third) {
         if (used + REPLICAS > extents.length) {
             extents = Arrays.copyOf(extents, 2 * extents.length);
@@ -57,7 +57,7 @@ final class FillSums {
         zones += distinct(zoneOf, first, second, third);
     }
 
-    /** A replica moved. */
+    /** Records that the replica in {@code slot} moved to another chunk. */
     void moved(final int slot, final int to) {
         segments[extents[slot]]--;
         segments[to]++;
@@ -73,12 +73,12 @@ final class FillSums {
         return place[third] == place[first] || place[third] == place[second] ? differing : differing + 1;
     }
 
-    /** Replicas of all extents, in threes. */
+    /** Returns the total number of replicas. Each extent has three consecutive slots. */
     int slots() {
         return used;
     }
 
-    /** Index of the chunk of a replica. */
+    /** Returns the chunk index of a replica. */
     int chunkAt(final int slot) {
         return extents[slot];
     }
@@ -91,7 +91,7 @@ final class FillSums {
         return used * segmentBytes;
     }
 
-    /** Capacity of the chunks that are there. */
+    /** Returns the capacity of the chunks that have not been removed. */
     long capacityBytes() {
         long sum = 0;
         for (int i = 0; i < chunks.size(); i++) {
@@ -100,7 +100,7 @@ final class FillSums {
         return sum;
     }
 
-    /** Extents that stand on fewer than three racks; replicas that are still to be moved count where they were. */
+    /** Counts the extents on fewer than three racks. Replicas that have yet to move count at their old location. */
     long rackViolations() {
         long found = 0;
         for (int at = 0; at < used; at += REPLICAS) {
@@ -109,12 +109,12 @@ final class FillSums {
         return found;
     }
 
-    /** Distinct zones of an extent, in the mean. */
+    /** Returns the mean number of distinct zones per extent. */
     double zoneSpread() {
         return used == 0 ? 0 : (double) zones * REPLICAS / used;
     }
 
-    /** How evenly the chunks from 0 to below some index are filled. */
+    /** Returns the evenness of the remaining chunks with an index below {@code end}. */
     Evenness evenness(final int end) {
         final double[] utilisations = new double[end];
         int there = 0;

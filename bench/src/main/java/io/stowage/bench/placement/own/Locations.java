@@ -6,7 +6,7 @@ import io.stowage.codecs.Role;
 import io.stowage.engine.ReplySink;
 import org.agrona.DirectBuffer;
 
-/** Reads a reply down to the chunk ids, which stay until the next one. Allocates nothing after its start. */
+/** Decodes the chunk ids of a reservation reply without allocating. They are valid until the next reply. */
 final class Locations implements ReplySink {
     private static final int MAX_SEGMENTS = 4_096;
 
@@ -35,12 +35,12 @@ final class Locations implements ReplySink {
     @Override
     public void onEvent(final Role role, final int id, final DirectBuffer event, final int offset, final int length) {}
 
-    /** Segments that the last reply granted. */
+    /** Returns the number of segments granted in the last reply. */
     int count() {
         return count;
     }
 
-    /** Chunk id of a segment of the last reply. */
+    /** Returns the chunk id of a segment in the last reply. */
     int chunk(final int segment) {
         return chunks[segment];
     }

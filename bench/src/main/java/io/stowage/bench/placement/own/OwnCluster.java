@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * An engine that holds a cluster, made and changed by commands only. One extent manager reserves, and a second one reports what
- * else lies on the chunks.
+ * An in-process engine with a generated cluster, driven only by commands. One extent manager reserves, and another
+ * reports the existing data.
  */
 final class OwnCluster implements AutoCloseable {
     private static final int WRITER = 1;
@@ -38,7 +38,7 @@ final class OwnCluster implements AutoCloseable {
     private long version = 1;
     private long fillVersion;
 
-    /** Room for some chunks beyond those of the cluster. */
+    /** Registers the cluster, with table capacity for {@code toSpare} more chunks. */
     OwnCluster(final Cluster cluster, final int toSpare) {
         final int room = cluster.size() + toSpare;
         final int domains = FleetShape.ZONES + cluster.racks().size() + DOMAINS_TO_SPARE;
@@ -51,7 +51,7 @@ final class OwnCluster implements AutoCloseable {
         local.require(local.connectEm(fleet.as(FILLER)));
     }
 
-    /** Registers one more node with its chunk, which keeps alive once: the clock stands still, so that is enough. */
+    /** Registers a node and its chunk. One keepalive is enough, because the clock does not advance. */
     void add(final ClusterChunk chunk) {
         fleet.registerNode(chunk.node(), chunk.address(), chunk.zone(), chunk.rack());
         ids[count] = fleet.registerChunk(chunk.address(), 0, chunk.capacityBytes());
@@ -59,12 +59,12 @@ final class OwnCluster implements AutoCloseable {
         count++;
     }
 
-    /** Id of a chunk by its index. */
+    /** Returns the id of the chunk with this index. */
     int id(final int index) {
         return ids[index];
     }
 
-    /** The greatest id of all chunks. */
+    /** Returns the highest chunk id. */
     int maxId() {
         int max = 0;
         for (int i = 0; i < count; i++) {
@@ -73,17 +73,17 @@ final class OwnCluster implements AutoCloseable {
         return max;
     }
 
-    /** Sets what lies on each chunk beside what is reserved. */
+    /** Sets each chunk's used bytes, in addition to reservations. */
     void fill(final long[] bytes) {
         report(FILLER, ++fillVersion, bytes, count);
     }
 
-    /** Drops all that was reserved: the extent manager reports that it has nothing. */
+    /** Drops all reservations by sending an empty space report. */
     void dropReserved() {
         report(WRITER, ++version, new long[0], 0);
     }
 
-    /** Reports thick bytes on the first chunks; those with none are left out. */
+    /** Reports thick bytes for the first {@code chunkCount} chunks, omitting empty ones. */
     private void report(final int em, final long reportVersion, final long[] bytes, final int chunkCount) {
         final Sender sender = fleet.as(em);
         local.require(local.reportBegin(sender, reportVersion));
@@ -106,7 +106,7 @@ final class OwnCluster implements AutoCloseable {
         fleet.configure(key, value);
     }
 
-    /** Isolates a chunk, or takes it back. */
+    /** Isolates a chunk, or ends its isolation. */
     void isolate(final int index, final boolean on) {
         local.require(local.isolate(fleet.as(0), ids[index], on));
     }
@@ -116,7 +116,7 @@ final class OwnCluster implements AutoCloseable {
         local.require(local.removeChunk(fleet.as(0), ids[index]));
     }
 
-    /** Gives back what is reserved on a chunk that is being removed, and forgets it and its node. */
+    /** Frees the reservations on a chunk that is being removed, and completes its removal. */
     void completeRemoval(final int index, final long segmentBytes, final int segments) {
         if (segments > 0) {
             free(false, segmentBytes, Collections.nCopies(segments, ids[index]));
@@ -124,12 +124,12 @@ final class OwnCluster implements AutoCloseable {
         local.require(local.completeRemoval(fleet.as(0), ids[index], true));
     }
 
-    /** Asks for new extents; whatever the answer, the sink gets it. */
+    /** Requests new extents, and passes the reply to the sink even if it is a refusal. */
     void reserve(final Ask ask, final ReplySink sink) {
         reserve(ask, NONE, 0, sink);
     }
 
-    /** Asks for further segments beside some, which are given by the ids of their chunks. */
+    /** Requests further segments for an extent that already has segments on the {@code existing} chunk ids. */
     void reserve(final Ask ask, final int[] existing, final int existingCount, final ReplySink sink) {
         final ReserveForAllocationWriter request = local.allocation(fleet.as(WRITER), version);
         request.item(BenchFleet.THICK)
@@ -144,7 +144,10 @@ final class OwnCluster implements AutoCloseable {
         local.submit(request.encodedLength(), sink);
     }
 
-    /** Asks for a place for the segment that a chunk has lost, beside the others of its extent: id of a chunk; 0: there is none. */
+    /**
+     * Requests a rebuild destination for the segment on chunk index {@code lost}. Returns a chunk id, or 0 if there is
+     * none.
+     */
     int rebuild(final Ask ask, final int lost, final int[] others) {
         final ReserveForRepositionWriter request = local.reposition(fleet.as(WRITER), version, RepositionKind.RECOVER);
         request.item(BenchFleet.THICK, ids[lost])
@@ -158,7 +161,7 @@ final class OwnCluster implements AutoCloseable {
         return (int) local.repositioned().items().next().destination();
     }
 
-    /** Gives back the places that rebuilds were granted, by the ids of their chunks. */
+    /** Frees the rebuild reservations on these chunk ids. */
     void forgetRebuilt(final Ask ask, final List<Integer> destinations) {
         free(true, ask.segmentBytes(), destinations);
     }
@@ -169,7 +172,7 @@ final class OwnCluster implements AutoCloseable {
         local.require(local.submit(free.encodedLength()));
     }
 
-    /** Recomputes every sum of the engine. */
+    /** Checks the engine's totals by recomputing them. */
     void verify() {
         local.engine().verify();
     }

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Fills an empty cluster with extents of three replicas, then removes 5 % of its chunks and finds new places for what they held,
- * then adds as many empty ones and writes on.
+ * Measures Stowage's evenness. It fills an empty cluster with three-replica extents, removes 5 % of the chunks and
+ * relocates their segments, then adds as many empty chunks and continues writing.
  */
 public final class OwnFilling {
     private static final long MIB = 1L << 20;
@@ -46,9 +46,9 @@ public final class OwnFilling {
     }
 
     /**
-     * Measures.
+     * Runs the measurement.
      *
-     * @param segmentsPerUnit segments that the smallest chunk holds, at least.
+     * @param segmentsPerUnit the minimum number of segments that fit on the smallest chunk.
      */
     public static Filling run(final Cluster cluster, final double share, final int segmentsPerUnit, final long seed) {
         final int changed = Math.max(1, cluster.size() * CHANGED_PERCENT / 100);
@@ -96,7 +96,7 @@ public final class OwnFilling {
                 sums.evenness(sums.chunkCount()).maxOverMean());
     }
 
-    /** Reserves until so many bytes are allocated, or nothing is granted any more. */
+    /** Reserves until {@code bytes} are allocated in total, or a request is refused entirely. */
     private void fillTo(final long bytes) {
         int granted = 1;
         while (sums.allocatedBytes() < bytes && granted > 0) {
@@ -135,7 +135,7 @@ public final class OwnFilling {
         }
     }
 
-    /** Finds a new place for one replica beside the others of its extent that stay. */
+    /** Relocates one replica, taking its remaining siblings into account. */
     private void replace(final int slot, final int[] existing, final boolean[] isRemoved) {
         final int start = slot - slot % REPLICAS;
         int count = 0;
@@ -171,7 +171,10 @@ public final class OwnFilling {
         }
     }
 
-    /** Writes 1 % of the capacity; answers the share of the new chunks in it, over their share of the capacity. */
+    /**
+     * Writes 1 % of the capacity. Returns the new chunks' share of those writes, divided by their share of the
+     * capacity.
+     */
     private double writeOn(final int oldEnd) {
         final int slotsBefore = sums.slots();
         fillTo(sums.allocatedBytes() + (long) (sums.capacityBytes() * NEXT_WRITES));

@@ -8,7 +8,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Our side of a timing in a process of its own, with a peer's heap and collector. Prints one JSON object. */
+/**
+ * Times Stowage's placement in a child JVM with the same heap and collector as the peers', and prints one JSON object.
+ */
 @Command(name = "time")
 public final class OwnMain implements Runnable {
     @Option(names = "--cluster", required = true)
@@ -28,11 +30,7 @@ public final class OwnMain implements Runnable {
 
     private OwnMain() {}
 
-    /**
-     * Measures one policy of ours on one cluster.
-     *
-     * @param args cluster, policy, share of full chunks, decisions and batches.
-     */
+    /** Times one request shape on one cluster. */
     public static void main(final String[] args) {
         System.exit(new CommandLine(new OwnMain()).execute(args));
     }

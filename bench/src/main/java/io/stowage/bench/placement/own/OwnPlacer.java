@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The engine at work on a site, one extent a request. */
+/** Places extents on a site with Stowage's engine, one per request. */
 public final class OwnPlacer implements Placer {
     private static final long SEGMENT_BYTES = 256L << 20;
 
@@ -22,9 +22,9 @@ public final class OwnPlacer implements Placer {
     private int lost;
 
     /**
-     * Makes the site.
+     * Registers the site's nodes.
      *
-     * @param keepsRoom whether new data leaves room for a rebuild, all settings at their defaults; else all room is room.
+     * @param keepsRoom whether to use the default headroom instead of none.
      */
     public OwnPlacer(final Site site, final boolean keepsRoom) {
         ask = site.parity() == 0

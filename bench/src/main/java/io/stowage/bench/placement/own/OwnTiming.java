@@ -9,18 +9,18 @@ import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 
 /**
- * Times decisions: by requests with all that belongs to one, or the choice alone. What was reserved is dropped off the clock before it has filled the cluster noticeably, so that every decision meets the same
- * state. The garbage is that of the batch with the least: what decisions allocate is in every batch, what the JVM does when it
- * compiles anew only in some.
+ * Times Stowage's placement requests, including encoding, accounting and decoding. Reservations are dropped between
+ * timed slices, so every decision sees nearly the same state. The batch with the least garbage is reported, because
+ * recompilation adds garbage only to some batches.
  */
 final class OwnTiming {
     private static final double USED_SHARE = 0.4;
-    /** Share of the free space after which what was reserved is dropped. */
+    /** The fraction of the free space that may be reserved before reservations are dropped. */
     private static final double DRIFT_SHARE = 0.02;
 
     /**
-     * Decisions a chunk after which it is dropped at the latest: so whatever the size of the cluster, as many segments come to a chunk for each
-     * reservation row that is made.
+     * The maximum decisions per chunk before reservations are dropped. It keeps the segments per reservation row
+     * independent of the cluster size.
      */
     private static final long DECISIONS_PER_CHUNK = 10;
 
@@ -28,7 +28,7 @@ final class OwnTiming {
     private static final long WARM_UP_NS = 3_000_000_000L;
     private static final long MAX_BATCH_NS = 3_000_000_000L;
 
-    /** As long as the batches of the faster peers take: a shorter one tells what the machine did in these milliseconds. */
+    /** About the batch duration of the faster peers. Shorter batches would be dominated by noise. */
     private static final long MIN_BATCH_NS = 100_000_000L;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -48,7 +48,10 @@ final class OwnTiming {
         this.slice = slice;
     }
 
-    /** Measures on a cluster of which some percent of the chunks are full and the others used by 40 %. */
+    /**
+     * Times decisions on a cluster in which {@code fullPercent} percent of the chunks are full, and the others 40 %
+     * used.
+     */
     static Timing run(
             final Cluster cluster, final int fullPercent, final Ask ask, final int decisions, final int batches) {
         final long[] used = new long[cluster.size()];

@@ -1,6 +1,5 @@
 /**
- * Our own placement, driven through commands as any client would: timed, filled, and asked for what is and is not feasible.
- * Knows the engine by its entry point only.
+ * Measures the speed, evenness and correctness of Stowage's placement, using only commands that a client could send.
  */
 @NullMarked
 package io.stowage.bench.placement.own;

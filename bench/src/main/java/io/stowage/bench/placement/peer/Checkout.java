@@ -5,11 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Where the sources are that this program was built from. */
+/** Locates the source checkout that this program was built from. */
 final class Checkout {
     private Checkout() {}
 
-    /** The folder with the Maven wrapper; null where the program runs from elsewhere. */
+    /** Returns the directory with the Maven wrapper, or null outside a checkout. */
     static @Nullable Path root() {
         try {
             Path folder = Path.of(Checkout.class

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs a program to its end and answers what it printed. */
+/** Runs a child process to completion, and returns its standard output. */
 final class Child {
     private static final int LAST_BYTES = 300;
 
@@ -70,7 +70,7 @@ final class Child {
         return Path.of(command.getFirst()).getFileName().toString();
     }
 
-    /** The last line that was printed, which mostly says why. */
+    /** Returns the last line of the output, truncated. It usually gives the cause of a failure. */
     static String last(final Path... files) {
         final String printed =
                 Stream.of(files).map(Child::text).collect(Collectors.joining()).strip();

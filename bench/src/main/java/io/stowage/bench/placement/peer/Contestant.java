@@ -5,14 +5,14 @@ import io.stowage.bench.placement.figure.Timing;
 
 /** A policy whose decisions can be timed, in a process of its own. */
 public interface Contestant {
-    /** Its name: as in reports. */
+    /** Returns the policy's name in reports. */
     String name();
 
     /**
-     * Times decisions.
+     * Times the policy's decisions.
      *
-     * @param fullPercent share of the chunks that is full.
-     * @throws io.stowage.bench.harness.BenchException if it did not work.
+     * @param fullPercent the percentage of chunks that are full.
+     * @throws io.stowage.bench.harness.BenchException if the measurement fails.
      */
     Timing time(ClusterFiles files, int fullPercent, int decisions, int batches);
 }

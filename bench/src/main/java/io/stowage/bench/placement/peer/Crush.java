@@ -16,20 +16,20 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ceph's placement function, through {@code crushtool}. It maps an object to devices by their static weights and never looks at
- * how full they are: what is full is marked out by hand ({@code --weight N 0}).
+ * Measures Ceph's CRUSH placement through {@code crushtool}. CRUSH uses static weights and ignores usage, so full
+ * devices are marked out with {@code --weight N 0}.
  *
- * <p>The time of a decision is that of a run with twice the objects less that of a run with the objects: start, reading of the
- * map and printing drop out.
+ * <p>The decision time is derived from the difference between runs with 2n and n objects, which cancels out startup,
+ * map loading and printing.
  */
 public final class Crush implements Contestant {
     private static final String TOOL = "crushtool";
     private static final long SECONDS = 600;
     private static final int REPLICAS = 3;
-    /** With fewer the difference of two runs is noise. */
+    /** With fewer objects, the difference between two runs is mostly noise. */
     private static final int FEWEST_OBJECTS = 10_000;
 
-    /** No batch begins after so long: with 90,000 devices marked out a single run takes more than half a minute. */
+    /** No new batch starts after this time. With 90,000 devices marked out, one run takes over half a minute. */
     private static final long LONGEST_NS = 60_000_000_000L;
 
     private static final double MIN_NS = 1;
@@ -43,7 +43,7 @@ public final class Crush implements Contestant {
         this.tool = tool;
     }
 
-    /** Looks for the tool: the policy, or null where the tool is not on the path. */
+    /** Returns the policy, or null if {@code crushtool} is not on the PATH. */
     public static @Nullable Crush find() {
         for (final String folder : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
             final Path tool = Path.of(folder, TOOL);
@@ -99,11 +99,10 @@ public final class Crush implements Contestant {
     }
 
     /**
-     * Maps objects.
+     * Maps objects to devices, and returns the tool's output and run time.
      *
-     * @param fullPercent share of the chunks that is full.
-     * @param objects     from 0.
-     * @return what was printed, and how long it took.
+     * @param fullPercent the percentage of chunks that are full.
+     * @param objects the number of objects.
      */
     Run run(final ClusterFiles files, final int fullPercent, final int objects, final String show) {
         final StringBuilder line = new StringBuilder("ulimit -s 65536 2>/dev/null\n")
@@ -121,7 +120,7 @@ public final class Crush implements Contestant {
                 line.append(" --weight ").append(chunk.index()).append(" 0");
             }
         }
-        // Ninety thousand devices that are out do not fit an ordinary command line, nor may the shell be given one.
+        // Use a script, because the options for 90,000 devices exceed the usual command-line limit.
         final Path script = files.directory().resolve("crush.sh");
         try {
             Files.writeString(script, line.append(" || exit\ntimes\n"));
@@ -133,7 +132,7 @@ public final class Crush implements Contestant {
         return new Run(printed, System.nanoTime() - start, cpuNs(printed));
     }
 
-    /** The shell's last line: user's and system's time of what it has started. */
+    /** Returns the tool's user and system time, parsed from the last line of the shell's {@code times} output. */
     private static long cpuNs(final String printed) {
         final String last = printed.strip();
         final Matcher times = TIME.matcher(last.substring(last.lastIndexOf('\n') + 1));
@@ -145,7 +144,7 @@ public final class Crush implements Contestant {
     }
 
     record Run(String printed, long ns, long cpuNs) {
-        /** How many objects got all their replicas. */
+        /** Returns the number of objects that got all their replicas. */
         long whole() {
             final Matcher matcher = WHOLE.matcher(printed);
             return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How evenly CRUSH spreads as many objects as fill a cluster. Its rule puts replicas on distinct racks or fails. What a new chunk
- * draws is not asked: the function moves old data there too, so that its share of new writes says nothing.
+ * Measures how evenly CRUSH fills a cluster. Its rule either puts replicas on distinct racks or fails. New chunks'
+ * share of writes is not measured, because CRUSH also moves old data to them.
  */
 public final class CrushFilling {
     private static final int REPLICAS = 3;
@@ -19,7 +19,7 @@ public final class CrushFilling {
 
     private CrushFilling() {}
 
-    /** Measures. */
+    /** Maps enough objects to fill the given fraction of the capacity, and returns the evenness. */
     public static Filling run(
             final Crush crush, final ClusterFiles files, final double share, final int segmentsPerUnit) {
         final Cluster cluster = files.cluster();

@@ -12,9 +12,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** A program that stays, and answers each line with a line of JSON. It ends with its input, so it does not outlive this process. */
+/**
+ * A long-running child process that answers each input line with a line of JSON. It exits at the end of its input, so
+ * it does not outlive this process.
+ */
 public final class Dialogue implements AutoCloseable {
-    /** Becomes the program, in a network of its own where the system allows one: Ozone cannot be kept to loopback otherwise. */
+    /**
+     * Executes the program in its own network namespace if the system allows it. Ozone cannot otherwise be confined to
+     * loopback.
+     */
     private static final String OFF_THE_NETWORK = """
             if unshare -rn ip link set lo up 2>/dev/null; then
               exec unshare -rn sh -c 'ip link set lo up && exec "$@"' sh "$@"
@@ -41,12 +47,12 @@ public final class Dialogue implements AutoCloseable {
     }
 
     /**
-     * Waits for the answer to a line.
+     * Sends a line, and returns the parsed reply.
      *
-     * @throws BenchException if the program has ended, or takes longer.
+     * @throws BenchException if the process exits or the timeout expires.
      */
     public <T> T ask(final String question, final Class<T> type, final long seconds) {
-        // Reading a pipe knows no timeout, but ends with the process.
+        // A pipe read has no timeout, so a watchdog kills the process to end it.
         final Future<?> watchdog = CompletableFuture.runAsync(
                 process::destroyForcibly, CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS));
         try {
@@ -66,7 +72,7 @@ public final class Dialogue implements AutoCloseable {
                         : "it did not answer within " + seconds + " seconds");
     }
 
-    /** Nothing of what it has is worth keeping. */
+    /** Kills the process, because its state is not needed. */
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();

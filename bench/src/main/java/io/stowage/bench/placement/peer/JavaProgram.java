@@ -12,12 +12,11 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A Java program that measures a policy and prints one JSON object. Ours and the peers' run in the same JVM with the same
- * heap and collector.
+ * Launches a Java program that measures a policy and prints JSON. Stowage and the peers get the same JDK, heap size and
+ * collector.
  *
- * @param classPath of the program.
- * @param options   that only this program's JVM gets.
- * @param main      class and first arguments.
+ * @param options additional JVM options.
+ * @param main the main class and leading arguments.
  */
 public record JavaProgram(String classPath, List<String> options, List<String> main) {
     private static final long SECONDS = 600;
@@ -27,13 +26,13 @@ public record JavaProgram(String classPath, List<String> options, List<String> m
             .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .build();
 
-    /** Keeps what is given. */
+    /** Makes defensive copies. */
     public JavaProgram {
         options = List.copyOf(options);
         main = List.copyOf(main);
     }
 
-    /** A policy of this program. */
+    /** Returns the named policy, timed by running this program with {@code more} arguments. */
     public Contestant contestant(final String name, final String... more) {
         return new Contestant() {
             @Override
@@ -55,15 +54,15 @@ public record JavaProgram(String classPath, List<String> options, List<String> m
     }
 
     /**
-     * Starts the program, which then waits for questions.
+     * Starts the program for line-by-line requests.
      *
-     * @param errors file for its standard error.
+     * @param errors the file for its standard error.
      */
     public Dialogue start(final List<String> arguments, final Path errors) {
         return new Dialogue(command(arguments), errors);
     }
 
-    /** Runs the program once. */
+    /** Runs the program to completion, and parses its JSON output. */
     <T> T run(final Class<T> type, final List<String> arguments) {
         return figures(Child.run(SECONDS, command(arguments)), type);
     }

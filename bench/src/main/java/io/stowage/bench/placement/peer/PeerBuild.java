@@ -10,7 +10,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Builds {@code bench/peers} on demand: its libraries are large, and nobody else needs them. */
+/** Builds {@code bench/peers} on demand, because its libraries are large and no other module needs them. */
 public final class PeerBuild {
     private static final long SECONDS = 1_200;
     private static final Path MODULE = Path.of("bench", "peers");
@@ -18,9 +18,9 @@ public final class PeerBuild {
     private PeerBuild() {}
 
     /**
-     * Builds the module unless it is built and no older than its sources.
+     * Builds the module if it is out of date, and returns its class path.
      *
-     * @throws BenchException with the reason, if there is none.
+     * @throws BenchException if the module is missing or its build fails.
      */
     public static String classPath(final PrintStream progress) {
         final Path root = Checkout.root();

@@ -6,15 +6,14 @@ import io.stowage.bench.placement.figure.Filling;
 import java.util.List;
 
 /**
- * The policies of other systems that run in a JVM, as the program of {@code bench/peers} prints them.
+ * The HDFS and Ozone placement policies offered by {@code bench/peers}.
  *
- * @param program which knows them.
- * @param seed    of what the program draws.
+ * @param seed the random seed passed to that program.
  */
 public record Peers(JavaProgram program, List<Peer> all, long seed) {
     private static final String MAIN = "io.stowage.bench.peers.PeerMain";
 
-    /** Keeps what is given. */
+    /** Makes defensive copies. */
     public Peers {
         all = List.copyOf(all);
     }
@@ -30,12 +29,12 @@ public record Peers(JavaProgram program, List<Peer> all, long seed) {
         return new Peers(program(classPath), list.peers(), seed);
     }
 
-    /** The program of {@code bench/peers}. */
+    /** Returns a launcher for {@code bench/peers}. */
     public static JavaProgram program(final String classPath, final String... jvmOptions) {
         return new JavaProgram(classPath, List.of(jvmOptions), List.of(MAIN));
     }
 
-    /** The policies, to be timed. */
+    /** Returns the policies in a form that can be timed. */
     public List<Contestant> contestants() {
         return all.stream()
                 .map(peer -> program.contestant(peer.peer(), "time", "--seed", String.valueOf(seed)))
@@ -43,10 +42,10 @@ public record Peers(JavaProgram program, List<Peer> all, long seed) {
     }
 
     /**
-     * Fills an empty cluster.
+     * Fills an empty cluster with one policy.
      *
-     * @param refreshEvery decisions after which the policy sees again how full chunks are.
-     * @throws BenchException if it did not work.
+     * @param refreshEvery the decisions between usage reports to the policy.
+     * @throws BenchException if the measurement fails.
      */
     public Filling fill(
             final Peer peer,
@@ -72,11 +71,11 @@ public record Peers(JavaProgram program, List<Peer> all, long seed) {
     }
 
     /**
-     * A policy.
+     * Describes one policy.
      *
-     * @param version           of the program it comes from.
-     * @param considersCapacity whether it looks at how full chunks are.
-     * @param promisedRacks     on how many racks it wants three replicas to be.
+     * @param version the version of its library.
+     * @param considersCapacity whether it weighs free space.
+     * @param promisedRacks the number of racks over which it aims to spread three replicas.
      */
     public record Peer(String peer, String version, boolean considersCapacity, int promisedRacks) {}
 

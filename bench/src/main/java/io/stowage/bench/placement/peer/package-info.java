@@ -1,6 +1,6 @@
 /**
- * Other people's placement on the same cluster: each in a process of its own, that is started, waited for and read. What is not
- * there is said and left out.
+ * Runs other systems' placement code in child processes, and parses their results. Unavailable systems are skipped with
+ * a note.
  */
 @NullMarked
 package io.stowage.bench.placement.peer;

@@ -1,26 +1,22 @@
 package io.stowage.bench.placement.site;
 
-/** A policy at work on one site. Nodes are named by their index. */
+/** A placement policy applied to one site. Nodes are identified by index. */
 public interface Placer extends AutoCloseable {
-    /** Places one more extent: the nodes of its segments; none: refused. */
+    /** Places an extent, and returns the nodes of its segments, or an empty array if it is refused. */
     int[] place();
 
-    /**
-     * Loses a node.
-     *
-     * @param node that holds what was placed, and takes nothing.
-     */
+    /** Marks a node as lost. Its segments stay accounted for, and it accepts no new ones. */
     void lose(int node);
 
     /**
-     * Finds a new place for a segment of the lost node.
+     * Finds a destination for a segment of the lost node.
      *
-     * @param extent the nodes of all its segments, the lost one too.
-     * @return false: there is none.
+     * @param extent the nodes of all the extent's segments, including the lost one.
+     * @return false if there is no destination.
      */
     boolean rebuild(int[] extent);
 
-    /** The lost node is there again, and what was rebuilt is forgotten. */
+    /** Restores the lost node, and undoes the rebuilds. */
     void regain();
 
     @Override

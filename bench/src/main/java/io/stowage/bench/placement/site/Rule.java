@@ -4,13 +4,14 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * How other systems choose a node for a segment: the rules alone, written out small, and not the products. Racks and zones are left aside, which leaves a rule
- * more to choose from.
+ * Small models of how other systems choose a node for a segment. They ignore racks and zones, which gives them more
+ * choices.
  *
- * <p>Room for a rebuild is what a full ratio leaves. In Ceph one full device stops all writes; elsewhere a full node is passed over.
+ * <p>Their only rebuild headroom is the space above a full ratio. In Ceph, one full device stops all writes; the others
+ * skip a full node.
  */
 public enum Rule {
-    /** In proportion to capacity, and again where the node is full or has a segment of the extent. */
+    /** Draws a node in proportion to capacity, and retries if it is full or has a sibling segment. */
     BY_WEIGHT("rule: by weight, as CRUSH", true) {
         @Override
         int choose(final RuledPlacer site, final SplittableRandom random) {
@@ -28,7 +29,7 @@ public enum Rule {
         }
     },
 
-    /** Any node with room. */
+    /** Picks a random node with free space. */
     BY_CHANCE("rule: by chance, as HDFS and Ozone", false) {
         @Override
         int choose(final RuledPlacer site, final SplittableRandom random) {
@@ -38,7 +39,7 @@ public enum Rule {
         }
     },
 
-    /** The less full of two nodes with room. */
+    /** Picks the emptier of two random nodes with free space. */
     LESS_FULL("rule: less full of two, as Ozone by capacity", false) {
         @Override
         int choose(final RuledPlacer site, final SplittableRandom random) {
@@ -48,10 +49,10 @@ public enum Rule {
         }
     };
 
-    /** Share of a node up to which it takes new data, where room is left for a rebuild; Ceph's default. */
+    /** The utilisation at which a node stops accepting new data when headroom is on. This is Ceph's default. */
     static final int FULL_PERCENT = 95;
 
-    /** Draws for one segment until CRUSH gives up: its tunable choose_total_tries. */
+    /** The draws per segment before CRUSH gives up: its tunable {@code choose_total_tries}. */
     private static final int MOST_TRIES = 50;
 
     private final String title;
@@ -62,20 +63,20 @@ public enum Rule {
         this.isStoppedByOne = isStoppedByOne;
     }
 
-    /** A node for one more segment, or {@link RuledPlacer#NONE}. */
+    /** Returns a node for the next segment, or {@link RuledPlacer#NONE}. */
     abstract int choose(RuledPlacer site, SplittableRandom random);
 
-    /** For people. */
+    /** Returns the display name. */
     public String title() {
         return title;
     }
 
-    /** Whether nothing new is placed anywhere once one node has reached the full ratio. */
+    /** Returns whether all new placements stop when one node reaches the full ratio. */
     boolean isStoppedByOne() {
         return isStoppedByOne;
     }
 
-    /** How room for a rebuild is left. */
+    /** Describes the rule's rebuild headroom. */
     public String roomKept() {
         return (isStoppedByOne ? "all stop once one is " : "each stops when ") + FULL_PERCENT + " % full";
     }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/** Places by the rule of another system. What is rebuilt may fill a node to the brim. */
+/** Places extents with a model of another system's rule. Rebuilds may fill a node completely. */
 public final class RuledPlacer implements Placer {
     static final int NONE = -1;
 
@@ -85,7 +85,7 @@ public final class RuledPlacer implements Placer {
         used = usedBefore;
     }
 
-    /** Whether a node can take one more segment of the extent. */
+    /** Returns whether a node can accept a segment of the current extent. */
     boolean takes(final int node) {
         return !isBarred[node] && node != lost && !isFull(node);
     }
@@ -95,7 +95,7 @@ public final class RuledPlacer implements Placer {
         return used[node] >= rooms[node] * percent / PERCENT;
     }
 
-    /** Share of a node that is used. */
+    /** Returns the used fraction of a node. */
     double load(final int node) {
         return (double) used[node] / rooms[node];
     }
@@ -104,7 +104,7 @@ public final class RuledPlacer implements Placer {
         return rooms.length;
     }
 
-    /** What a node holds in all; a lost one nothing. */
+    /** Returns a node's capacity in segments, or 0 if it is lost. */
     int weight(final int node) {
         return node == lost ? 0 : rooms[node];
     }

@@ -7,11 +7,11 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * Some unequal nodes, and the kind of the extents that they are to hold. Node i stands in zone {@code i % zones}.
+ * A small cluster of unequal nodes, and the coding of its extents. Node i is in zone {@code i % zones}.
  *
- * @param rooms  segments that each node holds.
- * @param data   replicas, or k of EC(k,m).
- * @param parity 0, or m of EC(k,m).
+ * @param rooms each node's capacity in segments.
+ * @param data the number of replicas or data shards.
+ * @param parity the number of parity shards, or 0 for replicas.
  */
 public record Site(List<Integer> rooms, int zones, int data, int parity) {
     private static final int[][] KINDS = {{2, 0}, {3, 0}, {4, 2}};
@@ -21,12 +21,12 @@ public record Site(List<Integer> rooms, int zones, int data, int parity) {
     private static final int SMALLEST_ROOM = 50;
     private static final int LARGEST_ROOM = 4 * SMALLEST_ROOM;
 
-    /** Keeps what is given. */
+    /** Makes defensive copies. */
     public Site {
         rooms = List.copyOf(rooms);
     }
 
-    /** Any site with a node more than an extent needs, so that a lost one can be rebuilt. */
+    /** Returns a random site with at least one more node than an extent needs, so that a lost node can be rebuilt. */
     public static Site random(final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final int[] kind = KINDS[random.nextInt(KINDS.length)];
@@ -41,17 +41,17 @@ public record Site(List<Integer> rooms, int zones, int data, int parity) {
                 kind[1]);
     }
 
-    /** Equal nodes for three replicas. */
+    /** Returns a site of equal nodes for three replicas. */
     public static Site equal(final int nodes) {
         return new Site(Collections.nCopies(nodes, LARGEST_ROOM), 1, 3, 0);
     }
 
-    /** Segments of an extent, each on a node of its own. */
+    /** Returns the number of segments per extent. */
     public int width() {
         return data + parity;
     }
 
-    /** Extents that fit, if every choice is right. */
+    /** Returns the number of extents that fit with optimal placement. */
     public long fitting() {
         return FittingExtents.count(rooms.stream().mapToLong(Integer::longValue).toArray(), rooms.size(), width());
     }

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Fills sites until the first refusal: once with no room kept, and once with what the policy keeps for a rebuild. Then each node is lost in turn, and
- * every segment that it held asks for a new place.
+ * Fills sites until the first refusal, once without and once with the policy's rebuild headroom. It then fails each
+ * node in turn, and tries to rebuild that node's segments.
  */
 public final class SiteComparison {
     private static final double NEARLY_ALL = 0.99;
@@ -27,9 +27,9 @@ public final class SiteComparison {
     @FunctionalInterface
     public interface Opener {
         /**
-         * Opens a site.
+         * Creates a placer for an empty site.
          *
-         * @param keepsRoom whether new data leaves room for the rebuild of a node.
+         * @param keepsRoom whether new data leaves rebuild headroom.
          */
         Placer open(Site site, boolean keepsRoom);
     }
@@ -41,7 +41,7 @@ public final class SiteComparison {
     /**
      * Measures one policy.
      *
-     * @param roomKept how it leaves room for a rebuild.
+     * @param roomKept a description of its rebuild headroom.
      */
     public static UnequalSites run(
             final String policy, final String roomKept, final List<Site> sites, final Opener opener) {

@@ -1,6 +1,6 @@
 /**
- * Small sites of unequal nodes: what they hold until the first refusal, and what of a lost node finds a place again. Beside ours stand
- * the rules by which other systems choose, written out small.
+ * Measures how much data fits on small sites of unequal nodes, and how much of a lost node can be rebuilt, with Stowage
+ * and with models of other systems.
  */
 @NullMarked
 package io.stowage.bench.placement.site;

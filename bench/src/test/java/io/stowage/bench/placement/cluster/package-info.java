@@ -1,4 +1,4 @@
-/** Tests. */
+/** Tests of the generated clusters and their files. */
 @NullMarked
 package io.stowage.bench.placement.cluster;
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where crushtool is installed: it compiles our map and uses it. */
+/** Checks that {@code crushtool} compiles and uses the generated map. Skipped if it is not installed. */
 class CrushTest {
     @TempDir
     private Path directory = Path.of("");

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against the program of the same name that stands beside these tests and prints canned figures. */
+/** Tests the peer launcher against a fake {@code PeerMain} that prints canned results. */
 class PeersTest {
     private static final long SEED = 5707;
 

@@ -1,4 +1,4 @@
-/** Tests. */
+/** Tests of the peer launchers. */
 @NullMarked
 package io.stowage.bench.placement.peer;
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Ours and the rules of others fill the same few sites, on which one or two nodes have much of the room. */
+/** Compares Stowage and the models of other systems on sites where a few nodes have most of the capacity. */
 class SiteComparisonTest {
     private static final List<Site> SITES = List.of(
             new Site(List.of(150, 50, 50, 50), 2, 2, 0),

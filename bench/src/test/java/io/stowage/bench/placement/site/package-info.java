@@ -1,4 +1,4 @@
-/** Tests. */
+/** Tests of the comparison on unequal nodes. */
 @NullMarked
 package io.stowage.bench.placement.site;
 

@@ -9,8 +9,8 @@ import org.apache.hadoop.net.NetworkTopology;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What the name node does with its data nodes inside this package and shows to nobody. Each method is one call or what the code
- * around the policy does at that point.
+ * Exposes the package-private NameNode operations that the benchmark needs to register DataNodes and run a placement
+ * policy.
  */
 @NullMarked
 public final class HdfsGateway {
@@ -18,7 +18,7 @@ public final class HdfsGateway {
     private final NetworkTopology topology;
     private final BlockPlacementPolicy policy;
 
-    /** With the policy that the configuration names. */
+    /** Creates the policy that the configuration names. */
     public HdfsGateway(
             final Configuration configuration, final FSClusterStats statistics, final NetworkTopology topology) {
         this.topology = topology;
@@ -26,7 +26,7 @@ public final class HdfsGateway {
                 .getPolicy(BlockType.CONTIGUOUS);
     }
 
-    /** The policy for replicated blocks. */
+    /** Returns the policy for replicated blocks. */
     public BlockPlacementPolicy policy() {
         return policy;
     }
@@ -39,12 +39,12 @@ public final class HdfsGateway {
         node.setAlive(true);
     }
 
-    /** Takes a heartbeat. */
+    /** Applies a DataNode's heartbeat. */
     public void heartbeat(final DatanodeDescriptor node, final StorageReport report, final int xceiverCount) {
         node.updateHeartbeat(new StorageReport[] {report}, 0, 0, xceiverCount, 0, null);
     }
 
-    /** Counts a block as received that was scheduled before. */
+    /** Marks one scheduled block as received. */
     public void received(final DatanodeDescriptor node) {
         node.decrementBlocksScheduled(StorageType.DISK);
     }
