@@ -62,7 +62,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What clients see when the leader of three members stops: the same session, and every request brought to its end. */
+/**
+ * Tests that clients keep their session, and that every request gets an outcome, when the leader of three members
+ * stops.
+ */
 @Timeout(300)
 class ClusterLeaderChangeTest {
     private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
@@ -169,8 +172,8 @@ class ClusterLeaderChangeTest {
             }
         });
         try {
-            // given: a command that may be carried out twice, one that would take back what another operator has set
-            // since, and one that would remove what was made anew; none is answered
+            // given three unanswered commands: one is idempotent, one could undo another operator's later change if
+            // resent, and one could remove a re-created chunk
             waiting.until("connected", () -> client.poll() >= 0 && client.isConnected());
             silent = true;
             final long pool = client.createPool("cold");
@@ -233,7 +236,7 @@ class ClusterLeaderChangeTest {
             final long pool = client.createPool("cold");
             waiting.until("all members have applied it", () -> client.poll() >= 0 && poolCommands.get() == 3);
 
-            // when its time is over just as the next leader is known
+            // when the command times out just as the client learns of the new leader
             stopTheLeader();
             waiting.until("it has ended", () -> client.poll() >= 0 && heard.contains("unknown " + pool));
 
@@ -289,7 +292,7 @@ class ClusterLeaderChangeTest {
             silent = true;
             final long begin = client.createPool("cold");
 
-            // when the listener wants to send something, on hearing of the next leader, before what is sent again
+            // when the listener tries to send from onLeaderChange, before the pending command is resent
             stopTheLeader();
             silent = false;
             waiting.until("the first is done", () -> client.poll() >= 0 && heard.contains("done " + begin));
@@ -304,8 +307,8 @@ class ClusterLeaderChangeTest {
 
     @Test
     void shouldAskOtherMembersWhereTheFirstTakesTheQuestionAndNeverAnswers() {
-        // given something in front of the members that is reached and never answers, as a leader is that was cut off
-        // from the others
+        // given a first endpoint that is reachable but never replies, like a leader that is partitioned from the other
+        // members
         waiting.until("there is a leader", () -> cluster.leader() >= 0);
         final int port = freePort();
         try (Subscription silentMember = driver.aeron()
@@ -403,7 +406,7 @@ class ClusterLeaderChangeTest {
     void shouldCarryAnExtentManagerToTheNextLeader() {
         final ExtentManagerClient.Context context = new ExtentManagerClient.Context()
                 .session(session().senderId(5).incarnation(1))
-                // So that the change of the leader ends the request, however long it takes, and not the time.
+                // The long timeout ensures that the leader change, not a timeout, ends the request.
                 .settings(new ExtentSettings().requestTimeoutNs(PATIENCE_NS))
                 .listener(new ExtentListener() {
                     @Override
@@ -447,7 +450,7 @@ class ClusterLeaderChangeTest {
             waiting.until(
                     "it has reported to the next", () -> client.poll() >= 0 && heard.contains("reported v4 rows 3"));
 
-            // then: it was sent again, under a version of its own
+            // then the request was resent with a new space version
             assertThat(heard)
                     .containsExactly(
                             "ready v1",

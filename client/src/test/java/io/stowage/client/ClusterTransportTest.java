@@ -158,7 +158,7 @@ class ClusterTransportTest {
 
     @Test
     void shouldAskAnewWhenTheMemberThatWasAskedIsGoneWithoutAnAnswer() {
-        // given a member that takes the question, and will not answer it any more
+        // given a member that receives the connect request and never replies
         final Subscription dying = DRIVER.aeron()
                 .addSubscription(
                         "aeron:udp?endpoint=" + cluster.ingressEndpoint(0),
@@ -271,7 +271,7 @@ class ClusterTransportTest {
         });
         try {
             waiting.until("connected", () -> client.poll() >= 0 && client.isConnected());
-            // On a busy machine the first attempts may have been too early.
+            // On a busy machine, the first connection attempts may have failed.
             heard.clear();
 
             // when

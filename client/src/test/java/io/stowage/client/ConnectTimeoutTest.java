@@ -37,8 +37,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Calls that connect end when their time is over, and say why. The time is that of a clock which only moves while they wait, and not before they have come as far as the
- * test wants: so nothing here depends on the machine.
+ * Tests that blocking connect calls time out and report the cause. They use a fake clock that advances only while a
+ * call waits at the stage under test, so results do not depend on the machine's speed.
  */
 @Timeout(120)
 class ConnectTimeoutTest {
@@ -48,7 +48,7 @@ class ConnectTimeoutTest {
 
     private final AtomicLong clock = new AtomicLong();
 
-    /** Every way to connect and wait. */
+    /** The blocking connect methods of the SDK. */
     enum Connecting {
         SESSION,
         OPERATOR,
@@ -79,7 +79,10 @@ class ConnectTimeoutTest {
         DRIVER.close();
     }
 
-    /** Time passes in the calls that wait, once they may be late. */
+    /**
+     * Returns a context whose idle strategy runs {@code meanwhile}, and advances the fake clock whenever
+     * {@code mayBeLate} is true.
+     */
     private SessionContext context(final Runnable meanwhile, final BooleanSupplier mayBeLate) {
         return new SessionContext()
                 .aeronDirectoryName(DRIVER.directory())
@@ -96,7 +99,7 @@ class ConnectTimeoutTest {
                 .errorHandler(error -> {});
     }
 
-    /** The media driver counts for each publication, and names its stream. */
+    /** Returns whether the stream has a publication, judging by the labels of the media driver's counters. */
     private static boolean isPublishedOn(final int streamId) {
         final AtomicBoolean isFound = new AtomicBoolean();
         DRIVER.aeron().countersReader().forEach((id, label) -> {

@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the first datagram of a session says. */
+/** Tests how a client starts to open a datagram session. */
 @Timeout(30)
 class DatagramTransportConnectTest {
     @Test

@@ -12,20 +12,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which folders a start removes, and which it leaves alone. */
+/** Tests which leftover directories an embedded media driver removes at startup. */
 @Timeout(120)
 class DriverFolderTest {
     @TempDir
     private Path parent;
 
-    /** Another process, which holds a folder until it is killed. */
+    /** A child process that holds the lock on a driver directory until it is killed. */
     static final class Holder {
         private Holder() {}
 
         public static void main(final String[] args) throws IOException {
             final Path held = DriverFolder.claim(Path.of(args[0])).aeronDirectory();
             Files.writeString(Files.createDirectory(held).resolve("cnc.dat"), "in use");
-            // Neither of these may cost it its lock.
+            // Neither a second claim nor a garbage collection may release the lock.
             DriverFolder.claim(Path.of(args[0])).close();
             System.gc();
             System.out.println(held);

@@ -250,7 +250,7 @@ class ExtentManagerClientTest {
 
     @Test
     void shouldComeBackWhenTheMediaDriverWasStartedAnew() {
-        // given: a client with an Aeron of its own, on the machine of the server
+        // given a client that creates its own Aeron client and uses the server's media driver
         final TestDriver first = new TestDriver();
         final ScriptedServer before = new ScriptedServer(first.aeron(), "aeron:ipc").script(this::answer);
         final ExtentManagerClient.Context context = new ExtentManagerClient.Context()
@@ -264,7 +264,7 @@ class ExtentManagerClientTest {
                         .errorHandler(error -> heard.add(String.valueOf(error.getMessage()))))
                 .listener(new Listener());
         try (ExtentManagerClient client = ExtentManagerClient.connect(context)) {
-            // when: the server ends with its driver
+            // when the server and its media driver stop
             before.close();
             first.close();
             waiting.until("the client finds no driver, not only " + heard, () -> {
@@ -303,7 +303,7 @@ class ExtentManagerClientTest {
                 ScriptedServer before = new ScriptedServer(first.aeron(), "aeron:ipc").script(this::answer);
                 ExtentManagerClient client = ExtentManagerClient.connect(
                         withOwnAeron(new SessionContext().aeronDirectoryName(first.directory()), before))) {
-            // when: the first server says nothing more, and its driver never times out
+            // when a second driver takes over the directory, while the first keeps running and so never times out
             final Path aside = Files.move(Path.of(first.directory()), Path.of(first.directory() + "-aside"));
             try (TestDriver second = new TestDriver(first.directory());
                     ScriptedServer after = new ScriptedServer(second.aeron(), "aeron:ipc").script(this::answer)) {
@@ -323,7 +323,7 @@ class ExtentManagerClientTest {
     void shouldReplaceItsOwnAeronAndNeverSayThatItIsClosedItself() {
         final SessionContext session = new SessionContext().aeronDirectoryName(DRIVER.directory());
         try (ExtentManagerClient client = ExtentManagerClient.connect(withOwnAeron(session, server))) {
-            // when: what Aeron does after its process stood still
+            // when Aeron fails as it does after a process stall
             session.aeron().context().errorHandler().onError(new ConductorServiceTimeoutException("interval exceeded"));
             session.aeron().close();
 

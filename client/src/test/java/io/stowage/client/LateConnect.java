@@ -3,15 +3,15 @@ package io.stowage.client;
 import io.stowage.client.scripted.Waiting;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** An attempt to connect whose time is over once it has come to a step, and not before: however busy the machine is. */
+/** Makes a connection attempt time out at a chosen step, regardless of the machine's load. */
 final class LateConnect {
     private LateConnect() {}
 
     /**
-     * Connects in vain.
+     * Starts to connect, and expires the timeout at {@code step} so that the attempt throws.
      *
-     * @param context with a time to connect; it is told a clock.
-     * @param waiting polls what must be polled meanwhile.
+     * @param context supplies the connect timeout; its clock is replaced.
+     * @param waiting polls the test's other components in the meantime.
      */
     static void at(final ConnectState step, final SessionContext context, final Waiting waiting) {
         final AtomicLong clock = new AtomicLong();

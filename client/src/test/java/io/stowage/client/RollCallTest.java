@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever asks every member for itself hears who leads and who is gone, and needs no secret. */
+/** Tests that probing each member reveals the leader and the stopped members, without needing a secret. */
 @Timeout(300)
 class RollCallTest {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
@@ -57,7 +57,7 @@ class RollCallTest {
     void shouldAskAMemberWhereItHasMoved() {
         try (TestDriver driver = new TestDriver();
                 TestCluster cluster = new TestCluster(directory, 1).start()) {
-            // given a name that leads nowhere
+            // given a host name that does not resolve
             final String endpoint = cluster.ingressEndpoint(0);
             final String channel =
                     "cluster:0=moved.invalid:" + HostPort.parse(endpoint).port();

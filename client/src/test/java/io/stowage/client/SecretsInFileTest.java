@@ -12,7 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients share what was read of a secrets file, and miss no change of it. */
+/** Tests that the shared cache of a secrets file misses no change to the file. */
 class SecretsInFileTest {
     @TempDir
     private Path folder;
@@ -25,7 +25,7 @@ class SecretsInFileTest {
         write("02", 2_000);
         assertThat(secrets.of(Role.CHUNK)).containsOnly(2);
 
-        // Twice within one tick of the file system's clock.
+        // Two writes with the same modification time.
         final long recentMs = System.currentTimeMillis() + 60_000;
         write("03", recentMs);
         assertThat(secrets.of(Role.CHUNK)).containsOnly(3);

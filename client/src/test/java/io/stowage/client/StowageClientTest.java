@@ -100,7 +100,7 @@ class StowageClientTest {
         }
     }
 
-    /** Ends when the server has read all that was sent. */
+    /** Polls through a minute on the fake clock, then waits until the server has read the keepalives. */
     private void pollThroughAMinute(final StowageClient client, final AtomicLong clock) {
         final int keepAlives = server.keepAlives() + 60;
         for (int i = 0; i < 600; i++) {
@@ -176,7 +176,7 @@ class StowageClientTest {
         final SessionContext session =
                 context().role(Role.EXTENT_MANAGER).senderId(7).incarnation(3).secretsFile(file);
 
-        // when: it is changed
+        // when the secret changes
         server.secret(SECRET);
         Files.writeString(file, "EXTENT_MANAGER=" + HexFormat.of().formatHex(SECRET) + "\n");
 
@@ -198,7 +198,7 @@ class StowageClientTest {
                 .hasMessage("the secrets file " + file
                         + " has no secret for OPERATOR; 'stowage init' writes a file for each kind of machine");
 
-        // when: told otherwise later
+        // when a later explicit secret overrides the file
         StowageClient.connect(context().secretsFile(file).secret(SECRET)).close();
         assertThat(server.opened()).hasSize(1);
     }
@@ -219,7 +219,8 @@ class StowageClientTest {
                 assertThat(Files.getPosixFilePermissions(
                                 directory.getParentFile().toPath()))
                         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
-                // Once all terms were written to, it must still fit into the 64 MiB of a container.
+                // The driver's files must fit into a container's 64 MiB of shared memory even when all term buffers are
+                // used.
                 try (Stream<Path> files = Files.walk(directory.toPath())) {
                     assertThat(files.mapToLong(file -> file.toFile().length()).sum())
                             .isLessThan(50L << 20);

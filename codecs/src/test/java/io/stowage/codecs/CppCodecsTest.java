@@ -22,14 +22,14 @@ import uk.co.real_logic.sbe.xml.ParserOptions;
 import uk.co.real_logic.sbe.xml.XmlSchemaParser;
 
 /**
- * Keeps the headers in {@code cpp/generated} equal to the schema. To write them anew after a change:
+ * Checks that the headers in {@code cpp/generated} match the schema. To regenerate them, run
  * {@code ./mvnw -pl codecs test -Dtest=CppCodecsTest -Dstowage.cpp.update=true}.
  */
 class CppCodecsTest {
     private static final Path HEADERS = Path.of("..", "cpp", "generated");
     private static final String NAMESPACE = "stowage.codecs";
 
-    /** What the C++ clients send and understand; the other messages would be megabytes more. */
+    /** The messages that the C++ clients use. Generating the others would add megabytes. */
     private static final Set<String> MESSAGES = Set.of(
             "ConnectRequest",
             "Challenge",
@@ -124,7 +124,7 @@ class CppCodecsTest {
                 .filter(message -> MESSAGES.contains(message.getFirst().name()))
                 .forEach(message -> some.addMessage(message.getFirst().id(), message));
         assertThat(some.messages()).hasSameSizeAs(MESSAGES);
-        // A newer server may name a value that this client does not know: it must not throw then.
+        // The client must not throw when a newer server sends an unknown enum value.
         final boolean decodesUnknownEnumValues = true;
         new CppGenerator(
                         some,

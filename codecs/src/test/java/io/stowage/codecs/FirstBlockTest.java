@@ -6,7 +6,7 @@ import io.stowage.codecs.wire.FirstBlock;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 
-/** The least block of a message is that of its first version, which later fields do not lengthen. */
+/** Tests that a message's minimum block length is that of its first schema version, excluding fields appended later. */
 class FirstBlockTest {
     @Test
     void shouldBeTheWholeBlockOfMessagesToWhichNothingWasAppended() throws Exception {
@@ -41,7 +41,7 @@ class FirstBlockTest {
         return Class.forName("io.stowage.codecs." + message.getAttribute("name") + "Decoder");
     }
 
-    /** As codecs are generated: two fields, one that was appended, and a group. */
+    /** Imitates a generated codec with two original fields, one appended field and a group. */
     public static final class Extended {
         private Extended() {}
 

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Bytes of version 1, kept for ever: what was written with it must be read for ever. */
+/** Tests wire compatibility with a recorded frame of schema version 1, which must always remain readable. */
 class GoldenFrameTest {
     @Test
     void shouldReadAndWriteAReservationOfVersionOne() throws IOException {
@@ -32,7 +32,10 @@ class GoldenFrameTest {
         assertThat(hex(asOfVersionOne(written, write(written)))).isEqualTo(hex(golden));
     }
 
-    /** A newer schema changes the version, and appends fields to the item. */
+    /**
+     * Converts a current frame to schema version 1 by resetting the version and removing the fields appended to its
+     * item.
+     */
     private static UnsafeBuffer asOfVersionOne(final UnsafeBuffer frame, final int length) {
         final int group = MessageHeaderEncoder.ENCODED_LENGTH + ReserveForAllocationEncoder.BLOCK_LENGTH;
         final int itemLength = ReserveForAllocationEncoder.ItemsEncoder.localNodeEncodingOffset();

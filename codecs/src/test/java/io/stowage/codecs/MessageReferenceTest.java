@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 
 /**
- * Keeps {@code docs/reference/messages.md} equal to the schema. To write it anew after a change:
- * {@code ./mvnw -pl codecs test -Dtest=MessageReferenceTest -Dstowage.docs.update=true}.
+ * Checks that {@code docs/reference/messages.md} matches the schema. To regenerate it, run {@code ./mvnw -pl codecs
+ * test -Dtest=MessageReferenceTest -Dstowage.docs.update=true}.
  */
 class MessageReferenceTest {
     private static final Path PAGE = Path.of("..", "docs", "reference", "messages.md");

@@ -11,7 +11,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
 
-/** The schema as it stands in the jar, element by element. */
+/** Gives DOM access to the SBE schema on the class path. */
 final class Schema {
     private final Element root;
 
@@ -37,7 +37,7 @@ final class Schema {
         return children(children(root, "types").getFirst(), kind);
     }
 
-    /** Child elements of some names, or all where no name is given. */
+    /** Returns the child elements with the given tag names, or all of them if no name is given. */
     static List<Element> children(final Element parent, final String... names) {
         final List<Element> found = new ArrayList<>();
         for (Node node = parent.getFirstChild(); node != null; node = node.getNextSibling()) {

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 
-/** What the schema promises of itself. */
+/** Checks the schema's conventions for descriptions, template IDs, headers and variable-length data. */
 class SchemaRulesTest {
     private final Schema schema = new Schema();
 

@@ -22,7 +22,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
-/** The steady state makes no garbage. */
+/** Tests that the engine creates no garbage in the steady state. */
 class AllocationFreeTest {
     private static final int ROUNDS = 20_000;
 
@@ -85,7 +85,7 @@ class AllocationFreeTest {
             });
             final LoggedEngine.Entry beat = fixture.log.getLast();
 
-            // The second one finds no slot, and waits.
+            // The second rebuild finds no free slot, which covers the waiting path.
             shouldMakeNoGarbage(fixture.engine, rebuild, rebuild, end, beat);
         }
     }

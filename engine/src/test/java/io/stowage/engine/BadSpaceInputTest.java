@@ -17,7 +17,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Whatever an extent manager or chunk may send wrongly is refused with the code that says what to do, and changes nothing. */
+/**
+ * Tests that invalid space commands from extent managers and chunks are refused with the right code and leave the state
+ * unchanged.
+ */
 class BadSpaceInputTest {
     private static final int EM = 1;
     private static final int UNKNOWN = 99;

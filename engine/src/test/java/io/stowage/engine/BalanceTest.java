@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a plan wants, who is told, and when it starts and ends. */
+/** Tests balance plans: their targets, the move orders sent to extent managers, and when balancing starts and stops. */
 class BalanceTest {
     private final MoveFixture fleet = new MoveFixture();
 
@@ -31,7 +31,7 @@ class BalanceTest {
         fleet.close();
     }
 
-    /** Four racks at 75 %, and an empty one: all should have 60. */
+    /** Creates four racks that are 75 % full and an empty one, so that every target is 60 %. */
     private void rackJoins() {
         fleet.chunks(75, "a", "b", "c", "d");
         fleet.chunks(0, "e");
@@ -65,7 +65,7 @@ class BalanceTest {
         fleet.report();
         fleet.period();
 
-        // The last chunk lacks two thirds of a segment.
+        // The last chunk is only two thirds of a segment below its target.
         assertThat(fleet.balance(1, 5).reason()).isEqualTo(Reason.SIBLINGS_IN_THE_WAY);
     }
 

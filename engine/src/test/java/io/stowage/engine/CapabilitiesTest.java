@@ -22,7 +22,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What everybody can do is enabled for good; who lacks it later is told what. */
+/**
+ * Tests that a capability is enabled permanently once all chunks, or all extent managers, support it. A later client
+ * without it is refused, and the reply names the missing capability.
+ */
 class CapabilitiesTest {
     private static final long ENCRYPTS = 1;
     private static final long COMPRESSES = 2;
@@ -186,7 +189,10 @@ class CapabilitiesTest {
         }
     }
 
-    /** As 'stowage alloc' and 'stowage chunk register' do. The daemon itself still has to have what is enabled. */
+    /**
+     * {@code stowage alloc} and {@code stowage chunk register} act for a daemon without knowing its capabilities. The
+     * daemon itself must still support the enabled ones.
+     */
     @Test
     void shouldLetAnOperatorSpeakForDaemonsWhoseSoftwareHeDoesNotKnow() {
         connect(1, ENCRYPTS);

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A chunk is who its disk says it is, wherever that is found: nobody ever reads another disk in its place. */
+/**
+ * Tests that a chunk is identified by the ID stored on its disk, whatever its address, so that one disk is never
+ * mistaken for another.
+ */
 class ChunkIdentityTest {
     private static final int PORT = 10_000;
     private static final int SILENCE_MS = 20_000;
@@ -271,7 +274,7 @@ class ChunkIdentityTest {
                         .encodedLength());
     }
 
-    /** One chunk is silent until that counts, and the others are not. */
+    /** Advances time until chunk {@code silent} is disconnected, while {@code others} send keepalives. */
     private void silence(final int silent, final int... others) {
         for (int passed = 0; passed < SILENCE_MS; passed += 1_000) {
             for (final int other : others) {

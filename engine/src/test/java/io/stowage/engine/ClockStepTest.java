@@ -10,7 +10,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The clock behind the log is set, or another member's takes over: nobody is silent for that, and nobody is heard in the future. */
+/**
+ * Tests that a jump in log time, caused by a clock adjustment or a new leader, neither triggers nor postpones timeouts.
+ */
 class ClockStepTest {
     private static final int TIMEOUT_SECONDS = 15;
 
@@ -36,7 +38,7 @@ class ClockStepTest {
         // when
         fixture.local.pass(TimeUnit.SECONDS.toMillis(seconds));
 
-        // then: one speaks on, first between the step and the next tick
+        // then only chunk 1 keeps sending keepalives, starting between the clock step and the next tick
         for (int second = 0; second < TIMEOUT_SECONDS - 1; second++) {
             fixture.keepAlive(1, 1, -1, 10 * GIB, 0);
             fixture.tick(1_000);
@@ -46,7 +48,7 @@ class ClockStepTest {
         fixture.tick(2_000);
         assertThat(fixture.status().healthy()).isEqualTo(1);
 
-        // then it is silent too
+        // then chunk 1 stops too
         fixture.tick(1_000);
         for (int second = 0; second < TIMEOUT_SECONDS; second++) {
             fixture.tick(1_000);

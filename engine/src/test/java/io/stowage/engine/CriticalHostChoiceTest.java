@@ -7,7 +7,10 @@ import io.stowage.engine.state.RulesLevel;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where a rebuild has the choice between critical hosts, zone and spread decide. Level 3 took the first one. */
+/**
+ * Tests that zone preference and spread decide which of several critical hosts receives a rebuild. Feature level 3
+ * takes the first.
+ */
 class CriticalHostChoiceTest {
     private static final int HUGE = 1_000_000;
 

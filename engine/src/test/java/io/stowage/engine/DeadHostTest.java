@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With default settings one dead host is lost after five minutes, whatever its size; many at once are waited for. */
+/**
+ * Tests that, by default, one dead host of any size is declared lost after five minutes, while a mass failure gets a
+ * longer delay.
+ */
 class DeadHostTest {
     private static final long CAPACITY = 1L << 40;
     private static final long STEP_MS = 2_000;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Changes between two reports: they lower and move, all of them or none. */
+/** Tests deltas between space reports: they can only reduce or reclassify space, and apply atomically. */
 class DeltaTest {
     private static final int EM = 1;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The same log gives the same bytes: from the start, from any snapshot, over and over. */
+/** Tests that replaying a log, from the start or from any snapshot, produces an identical state. */
 class DeterminismTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})

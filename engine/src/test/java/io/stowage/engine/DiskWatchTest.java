@@ -35,7 +35,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who gets a lower health score, what comes of it, and when it is whole again. Each chunk is a node, and holds 100 segments at most. */
+/**
+ * Tests which disks get a lower health score, how that affects placement and balance, and when the score recovers. A
+ * chunk holds at most 100 segments and, by default, has its own node.
+ */
 class DiskWatchTest {
     private static final int FAST = 500;
     private static final short SPARE_LOW = 1;
@@ -504,7 +507,7 @@ class DiskWatchTest {
         fixture = new MoveFixture(RulesLevel.V0_3);
     }
 
-    /** Nodes with several disks each; chunks are numbered node by node. */
+    /** Adds nodes with several disks each. Chunks are numbered node by node. */
     private void nodes(final int count, final int disksEach, final int segments) {
         for (int node = 1, chunk = 1; node <= count; node++) {
             fixture.registerNode("10.0.0." + node, "n" + node, "z", "r");
@@ -518,7 +521,10 @@ class DiskWatchTest {
         periods(1);
     }
 
-    /** Makes the moves that a plan wants off a chunk, of segments with these siblings; returns their destinations. */
+    /**
+     * Carries out the next plan's moves off a chunk, for segments with the given siblings, and returns their
+     * destinations.
+     */
     private List<Integer> moveOff(final int chunk, final int... siblings) {
         final List<Integer> destinations = new ArrayList<>();
         for (long left = fixture.period().getOrDefault(chunk, 0L); left > 0; left--) {
@@ -579,7 +585,7 @@ class DiskWatchTest {
         return fixture.grantedChunks();
     }
 
-    /** Extents that are granted, one at a time, until the first refusal. */
+    /** Allocates extents one at a time until the first refusal, and returns how many were granted. */
     private static int fill(final MoveFixture cluster) {
         int granted = 0;
         while (cluster.reserve(MoveFixture.EM, 100, Provision.THICK, 3, 1) == ResultCode.OK) {
@@ -588,7 +594,7 @@ class DiskWatchTest {
         return granted;
     }
 
-    /** In force, of the chunks that deserve a lower one. */
+    /** Returns the effective score of each degraded or failing disk, by chunk ID. */
     private Map<Integer, Integer> scores() {
         final Map<Integer, Integer> scores = new TreeMap<>();
         ailing().forEach(row -> scores.put((int) row.chunk(), (int) row.score()));

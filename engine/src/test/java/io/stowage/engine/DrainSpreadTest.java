@@ -32,7 +32,7 @@ class DrainSpreadTest {
         fleet.close();
     }
 
-    /** Chunk 1 is drained, and chunk 2 is its only neighbour. */
+    /** Creates three racks of two chunks and starts draining chunk 1, which shares its rack with chunk 2. */
     private void threeRacks(final int segments) {
         fleet.chunks(segments, "a", "a", "b", "b", "c", "c");
         fleet.report();
@@ -162,7 +162,9 @@ class DrainSpreadTest {
         assertThat(fleet.move(1, 2, 3).destination()).isEqualTo(5);
     }
 
-    /** Before the first plan no chunk has a target, and placement turns to the one critical host. */
+    /**
+     * Before the first plan no chunk has a balance target, so ordinary placement would favour the one critical host.
+     */
     @Test
     void shouldNotGiveUpARackForACriticalHost() {
         fleet.chunks(30, "a", "a", "b");
@@ -174,7 +176,7 @@ class DrainSpreadTest {
         assertThat(move().destination()).isEqualTo(2);
     }
 
-    /** Chunk 1 is to go. A chunk takes 90 segments below the high-water mark. */
+    /** Previews draining chunk 1. The high-water mark is at 90 segments per chunk. */
     @ParameterizedTest
     @CsvSource({
         "a a b b c c, 45 45 45 45 45 45, 0",
@@ -234,7 +236,7 @@ class DrainSpreadTest {
         assertThat(move().destination()).isIn(4, 6);
     }
 
-    /** All other chunks keep alive for so many seconds. */
+    /** Advances time while every chunk except {@code silent} sends keepalives. */
     private void silence(final int silent, final int seconds) {
         fleet.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 5_000);
         for (int second = 0; second < seconds; second++) {

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is said of a drain before it starts, and while it runs. */
+/** Tests the preview of a drain and its progress reports. */
 class DrainTest {
     private final MoveFixture fleet = new MoveFixture();
 

@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** An engine with a clock and a log, spoken to in the words of the domain. */
+/** A test engine with one method for each common command and query. */
 class EngineFixture extends LoggedEngine {
     static final long MIB = 1L << 20;
     static final long GIB = 1L << 30;
     static final long EXTENT = 256 * MIB;
 
-    /** By chunk: the replicas that reports count as local. */
+    /** The number of replicas that space reports declare as local, by chunk ID. */
     final Map<Integer, Integer> localSegments = new HashMap<>();
 
     EngineFixture() {
@@ -73,7 +73,7 @@ class EngineFixture extends LoggedEngine {
         return (int) local.reply(new RegisterChunkReplyDecoder()).chunk();
     }
 
-    /** A node of its own in a rack of its own, with one healthy chunk. */
+    /** Adds a healthy chunk on its own node in its own rack, and returns its ID. */
     int healthyChunk(final int number, final long capacityBytes) {
         final String ip = "10.0." + number / 250 + "." + (number % 250 + 1);
         registerNode(ip, "n" + number, "z" + number % 4, "r" + number);
@@ -163,7 +163,10 @@ class EngineFixture extends LoggedEngine {
         return local.submit(sent(local.buffer(), rowsOfSpace.encodedLength()));
     }
 
-    /** The encoded length of a reservation or of report rows. A subclass may rewrite them as an older version would send them. */
+    /**
+     * Returns the length to submit for an encoded reservation or report rows. A subclass may first rewrite the frame as
+     * an older client would send it.
+     */
     int sent(final UnsafeBuffer buffer, final int length) {
         return length;
     }
@@ -172,7 +175,10 @@ class EngineFixture extends LoggedEngine {
         return reportEnd(em, version, rowCount, checksum, 0);
     }
 
-    /** Of a released version where the level is: it knows no widths, so that its log has other positions. */
+    /**
+     * Ends a report. Below feature level 3, the frame omits {@code widths} like a client of that release, so that log
+     * positions match.
+     */
     ResultCode reportEnd(final int em, final long version, final int rowCount, final long checksum, final long widths) {
         return send(buffer -> {
             final ReportSpaceEndEncoder encoder = Blank.message(new ReportSpaceEndEncoder(), buffer, headerEncoder);
@@ -229,7 +235,7 @@ class EngineFixture extends LoggedEngine {
         return local.submit(free.encodedLength());
     }
 
-    /** The class of segments that are not pinned, on the CAPACITY tier. */
+    /** Returns the space class with the given provision, the {@code CAPACITY} tier and normal priority. */
     private static int capacity(final Provision provision) {
         return SpaceClasses.of(Tier.CAPACITY, provision, Priority.NORMAL);
     }
@@ -267,7 +273,7 @@ class EngineFixture extends LoggedEngine {
         return local.maintenance(operator(), node, on);
     }
 
-    /** The space of one chunk's CAPACITY tier. */
+    /** Queries the space of a chunk's {@code CAPACITY} tier. */
     SpaceReplyDecoder.RowsDecoder space(final int chunk) {
         local.submit(local.spaceQuery(operator(), chunk).encodedLength());
         return local.reply(new SpaceReplyDecoder()).rows().next();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which extents are the widest of a pool: those that are there, and not those that once were. */
+/** Tests that a pool's widest and narrowest extent widths reflect existing extents and not deleted ones. */
 class ExtentWidthsTest {
     private static final int CHUNKS = 8;
     private static final Row ONE_SEGMENT = new Row(1, Provision.THICK, 1, EXTENT);
@@ -148,7 +148,7 @@ class ExtentWidthsTest {
         assertThat(widest()).isEqualTo(3);
     }
 
-    /** Else an engine that was restarted before the rules rose would have another state than one that was not. */
+    /** Otherwise an engine's state would depend on whether it was restarted before the feature level rose. */
     @Test
     void shouldNotTakeWhatWasReportedBeforeTheRulesRoseForAReportThatFollows() {
         fixture.close();
@@ -169,7 +169,7 @@ class ExtentWidthsTest {
         fixture.reportEnd(em, version, rows.length, EngineFixture.checksum(rows), widths);
     }
 
-    /** Of extent manager 1 on chunk 1. */
+    /** Returns the narrowest extent width of extent manager 1 on chunk 1. */
     private int narrowest() {
         fixture.local.submit(fixture.local
                 .begin(new EmsQueryEncoder(), fixture.operator())

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is said of the space that is left, at each feature level. */
+/** Tests the estimates of the headroom query at different feature levels. */
 class HeadroomAnswersTest {
     @Test
     void shouldEstimateAtLevelTwoAboutWhatIsGranted() {

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who should own a lease: the first that is well, reaches the others and has little to copy. */
+/**
+ * Tests the ranking of lease owner candidates: isolated chunks come last, unresponsive ones are omitted, and ties keep
+ * the request's order.
+ */
 class LeaseOwnerTest {
     private final EngineFixture fixture = new EngineFixture();
 

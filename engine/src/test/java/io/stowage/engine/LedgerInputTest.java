@@ -15,7 +15,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What reports and deltas say that cannot be is refused with its reason and figures, right up to each limit, and changes nothing. */
+/**
+ * Tests invalid reports and deltas at each limit: they are refused with the right reason and values, and leave the
+ * state unchanged.
+ */
 class LedgerInputTest {
     private static final int EM = 1;
     private static final int THICK = 0;

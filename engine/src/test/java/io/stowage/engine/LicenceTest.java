@@ -18,7 +18,7 @@ import io.stowage.engine.EngineFixture.Row;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a licence limits, and what it never stands in the way of. */
+/** Tests the licence's limits on capacity and chunks, and that an expired licence still allows rebuilds and reports. */
 class LicenceTest {
     private final EngineFixture fixture = new EngineFixture();
 

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Replicas follow their volumes, and balance leaves them there. */
+/**
+ * Tests that a replica is placed on, or moved to, the node where its volume is attached, and that balance leaves it
+ * there.
+ */
 class LocalityTest {
     private final SafetyFixture fixture = new SafetyFixture();
 
@@ -49,7 +52,7 @@ class LocalityTest {
         return at.repositioned();
     }
 
-    /** Of an extent on the chunks 1, 3 and 5. */
+    /** Requests a locality move from chunk {@code from} to the given node, for an extent on chunks 1, 3 and 5. */
     private ReserveForRepositionReplyDecoder.ItemsDecoder follow(final int from, final int node) {
         return ask(
                 fixture,
@@ -70,7 +73,7 @@ class LocalityTest {
                 .reason();
     }
 
-    /** Half of the chunks hold all data, and a plan is made. */
+    /** Reports all data on half of the chunks, and waits for a balance plan. */
     private static void unbalance(final SafetyFixture at, final long version, final int segments) {
         at.setConfig(ConfigKey.BALANCE_PERIOD_MS, 1_000);
         at.hold(version, segments, 0, segments, 0, segments, 0);

@@ -10,7 +10,10 @@ import java.util.function.ToIntFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A local engine that keeps its log, and takes frames of any shape. Every command leaves its reply in {@link #reply}. */
+/**
+ * A local engine that records its log and accepts arbitrary frames, including malformed ones. The last reply is in
+ * {@link #reply}.
+ */
 class LoggedEngine implements AutoCloseable, LocalEngine.Observer {
     static final long CLUSTER_HIGH = 0x1122334455667788L;
     static final long CLUSTER_LOW = 0x99AABBCCDDEEFF00L;
@@ -28,7 +31,7 @@ class LoggedEngine implements AutoCloseable, LocalEngine.Observer {
     long sessionId = 7;
     private int replies;
 
-    /** By the newest rules. */
+    /** Creates an engine at the newest feature level. */
     LoggedEngine(final Limits limits) {
         this(limits, RulesLevel.NEWEST);
     }
@@ -52,7 +55,7 @@ class LoggedEngine implements AutoCloseable, LocalEngine.Observer {
         final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
         copy.putBytes(0, frame, 0, length);
         log.add(new Entry(position, timestampMs, session, copy));
-        engine.speculate(); // as a host does that has time; a replay never does
+        engine.speculate(); // Like an idle server. A replay never speculates.
     }
 
     @Override

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A state goes on with other limits as long as what it holds fits: what it held once does not count. */
+/**
+ * Tests that a snapshot loads with different table limits if its current rows fit, regardless of earlier peak usage.
+ */
 class LowerLimitsTest {
     private static final int CHUNKS = 12;
     private static final Limits ONE_EACH = new Limits(1, 1, 1, 1, 1, 1, 1, 1);
@@ -33,7 +35,10 @@ class LowerLimitsTest {
         }
     }
 
-    /** Reservations, rows of reports and extent managers come and go, so that what is left stands anywhere in its table. */
+    /**
+     * Adds and removes reservations, report rows and extent managers, so that the remaining rows are scattered over
+     * their tables.
+     */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void shouldCountOnlyWhatIsHeld(final long seed) {
@@ -111,7 +116,7 @@ class LowerLimitsTest {
         }
     }
 
-    /** Whoever came after the limit was raised is in the snapshots with its report. */
+    /** Snapshots must include the open report of an extent manager that connected after the limit was raised. */
     @Test
     void shouldKeepTheReportOfAnExtentManagerForWhichThereWasNoRoomBefore() {
         try (EngineFixture fixture = new EngineFixture();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Frames that lie: refused with a reason, never an exception, never a trace in the state. */
+/** Tests that malformed frames are refused with a reason, without throwing or changing the state. */
 class MalformedCommandTest {
     private final EngineFixture fixture = new EngineFixture();
 
@@ -60,7 +60,7 @@ class MalformedCommandTest {
         assertThat(fixture.engine.stateHash()).isEqualTo(hash);
     }
 
-    /** Who names a version has all fields that it knows: else what lies behind the frame would be read for them. */
+    /** A frame must contain all fields of its declared schema version. Otherwise decoding would read past its end. */
     @Test
     void shouldRefuseABlockThatIsTooShortForItsVersion() {
         final int blockLength = ReportSpaceEndEncoder.widthsEncodingOffset();
@@ -90,7 +90,7 @@ class MalformedCommandTest {
                 final int at = random.nextInt(frame.capacity());
                 frame.putByte(at, (byte) random.nextInt(256));
             }
-            // Only a host writes that one, and an engine that does not know its level must stop.
+            // Skip RaiseLevel: only the server writes it, and the engine must stop on an unknown feature level.
             if (Engine.templateId(frame, 0, frame.capacity()) != RaiseLevelDecoder.TEMPLATE_ID) {
                 fixture.applyFrame(7, frame);
             }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where the members shall run: what a list must be like, and that only a newer one takes the place of another. */
+/** Tests the validation of the list of member hosts, and that only a newer generation replaces it. */
 class MemberListTest {
     private static final Entry ZERO = new Entry(0, "");
     private static final Entry ONE = new Entry(1, "");

@@ -10,7 +10,10 @@ import io.stowage.codecs.wire.KeepAliveWriter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Modes tighten at once, and relax three points lower and a minute later. */
+/**
+ * Tests the hysteresis of the migrate, sink and elevate modes. They tighten immediately, but relax only three
+ * percentage points below the threshold and, except for {@code FAST}, after a minute.
+ */
 class ModesTest {
     private final MoveFixture fleet = new MoveFixture();
 
@@ -53,7 +56,10 @@ class ModesTest {
         assertThat(fleet.events).containsOnlyOnce(ModeChangedDecoder.TEMPLATE_ID);
     }
 
-    /** Both tiers are so full for some seconds. */
+    /**
+     * Keeps both tiers {@code percent} full for the given time, and returns the migrate, drain and elevate modes as
+     * text.
+     */
     private String modesAt(final int percent, final int seconds) {
         final KeepAliveWriter alive = fleet.local.keepAlive(fleet.sender(Role.CHUNK, 1, 1), -1);
         alive.tier(Tier.CAPACITY, 100 * EngineFixture.GIB).thinUsedNormal(percent * EngineFixture.GIB);

@@ -40,8 +40,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Spread, locality and balance moves are asked for in random order. Each answer agrees with the model, and each granted move lowers one of five measures
- * and raises no earlier one. So moving ends, and stays ended.
+ * Tests that spread, locality and balance moves terminate when requested in random order. Replies are checked against
+ * the reference model, and each granted move must lower a tuple of five measures in lexicographic order.
  */
 class MoveCyclesTest {
     private static final int NODES = 12;
@@ -120,7 +120,7 @@ class MoveCyclesTest {
         fleet.report();
     }
 
-    /** Whether anything has moved. */
+    /** Runs one balance period, trying a random move for each extent. Returns whether any segment moved. */
     private boolean period(final Random random) {
         final Map<Integer, Long> toBalance = fleet.period();
         Collections.shuffle(extents, random);
@@ -184,7 +184,10 @@ class MoveCyclesTest {
         return true;
     }
 
-    /** Shortfall in preferred zones; sibling pairs that share a domain; squared fill above 75 %; extents without a local replica; squared fill. */
+    /**
+     * Returns, most significant first: the shortfall in preferred zones, sibling pairs that share a domain, squared
+     * fill above 75 %, extents without a local replica, and squared fill.
+     */
     private long[] measures() {
         final long[] measures = new long[5];
         for (final Extent extent : extents) {

@@ -34,20 +34,23 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.agrona.DirectBuffer;
 
-/** Chunks that are nodes of their own, sizes in segments, and the words of moves. Extent manager 1 holds all unless a test says otherwise. */
+/**
+ * An engine fixture for tests of moves, drains and balance. Each chunk has its own node, and sizes are in segments. By
+ * default, extent manager 1 owns all data.
+ */
 final class MoveFixture extends EngineFixture {
     static final int EM = 1;
 
-    /** Rows of the last report of extent manager 1. */
+    /** The segments of extent manager 1 by chunk ID, which {@link #report()} sends. */
     final Map<Integer, Integer> held = new TreeMap<>();
 
-    /** Ids of the extent managers that were told of free slots. */
+    /** The IDs of the extent managers that were sent {@code SlotsFreed}, in order. */
     final List<Integer> told = new ArrayList<>();
 
     private final Map<Integer, Long> versions = new HashMap<>();
     private int chunks;
 
-    /** What reports say of the extents: bit w stands for w segments. */
+    /** The extent widths that reports declare. Bit w is set if there are extents of w segments. */
     long widths = 1L << 3;
 
     MoveFixture() {
@@ -74,7 +77,10 @@ final class MoveFixture extends EngineFixture {
         }
     }
 
-    /** Adds chunks of 100 segments, each in the rack that is named; {@link #report()} tells what they hold. */
+    /**
+     * Adds one chunk per given rack, with a capacity of 100 segments and {@code segments} in use. Call
+     * {@link #report()} to send the usage to the engine.
+     */
     void chunks(final int segments, final String... racks) {
         for (final String rack : racks) {
             chunk("z", rack, 100, segments);
@@ -94,7 +100,7 @@ final class MoveFixture extends EngineFixture {
         report(EM, Provision.THICK, held);
     }
 
-    /** A report of extents of the {@link #widths}. */
+    /** Sends a space report with the given segments per chunk and the current {@link #widths}. */
     void report(final int em, final Provision provision, final Map<Integer, Integer> segments) {
         final Row[] rows = new TreeMap<>(segments)
                 .entrySet().stream()
@@ -107,7 +113,7 @@ final class MoveFixture extends EngineFixture {
         local.require(reportEnd(em, version, rows.length, checksum(rows), widths));
     }
 
-    /** How a reposition was answered; the destination is 0 where it was refused. */
+    /** The reply to one reposition item. The destination is 0 if it was refused. */
     record Answer(ResultCode result, Reason reason, int destination) {}
 
     Answer move(final int from, final int... siblings) {
@@ -133,14 +139,17 @@ final class MoveFixture extends EngineFixture {
         return new Answer(item.result(), item.reason(), (int) item.destination());
     }
 
-    /** All copies of an extent manager end, and nothing is said of their space. */
+    /** Ends all repositions of an extent manager, freeing their slots without changing the space accounting. */
     void endAll(final int em) {
         final EndRepositionsEncoder end = local.begin(new EndRepositionsEncoder(), em(em, 1));
         end.endedCount(1).next().first(0).last(Long.MAX_VALUE);
         local.require(local.submit(end.encodedLength()));
     }
 
-    /** As the SDK ends a move: the source shrinks at once, and the destination stays reserved until the next report. */
+    /**
+     * Completes a move as the SDK does: a delta shrinks the source immediately, and the destination stays reserved
+     * until the next report.
+     */
     void moved(final int from, final int to) {
         held.merge(from, -1, Integer::sum);
         held.merge(to, 1, Integer::sum);
@@ -148,7 +157,7 @@ final class MoveFixture extends EngineFixture {
         endAll(EM);
     }
 
-    /** A heartbeat: the segments that should leave each chunk. */
+    /** Sends a heartbeat and returns its move orders: the number of segments to move off each chunk. */
     Map<Integer, Long> beat(final int em, final boolean takesMoves) {
         final EmHeartbeatEncoder beat = local.begin(new EmHeartbeatEncoder(), em(em, 1));
         beat.takesMoves(takesMoves ? BooleanType.TRUE : BooleanType.FALSE).quotasCount(0);
@@ -167,7 +176,10 @@ final class MoveFixture extends EngineFixture {
         }
     }
 
-    /** Extent manager 1 takes moves, and a plan is made. */
+    /**
+     * Lets one balance period pass with extent manager 1 participating, and returns the number of segments it should
+     * move off each chunk.
+     */
     Map<Integer, Long> period() {
         beat(EM, true);
         seconds(60);
@@ -179,7 +191,7 @@ final class MoveFixture extends EngineFixture {
         return local.reply(new RebalanceReplyDecoder()).rows().next();
     }
 
-    /** Of each chunk, in the order of their ids; in segments. */
+    /** Returns one byte field of the targets query for each chunk, converted to segments and ordered by chunk ID. */
     List<Double> targets(final ToLongFunction<TargetsReplyDecoder.RowsDecoder> figure) {
         local.submit(local.begin(new TargetsQueryEncoder(), operator()).pool(1).encodedLength());
         final Map<Long, Double> figures = new TreeMap<>();

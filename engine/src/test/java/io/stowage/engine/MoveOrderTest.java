@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rebuilds come before spread, and spread before balance; a move for spread has to improve it. */
+/** Tests that balance waits for rebuilds and spread repair, and that a move for spread must improve the spread. */
 class MoveOrderTest {
     private final SafetyFixture fixture = new SafetyFixture();
 

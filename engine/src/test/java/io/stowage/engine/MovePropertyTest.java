@@ -33,9 +33,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random fleets are balanced while new data comes: each move goes where the naive rules say, and a replay from any snapshot comes to the same bytes. */
+/**
+ * Balances random clusters while allocating new data. Each move must match the reference model, and a replay from a
+ * snapshot must reach the same state.
+ */
 class MovePropertyTest {
-    /** The rules of moves look at places alone. */
+    /** A placeholder: the model's move rules use only the topology. */
     private static final Space SPACE = new Space(true, 0, 0, 0, 0, 0);
 
     private static final SegmentKind KIND = new SegmentKind(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);

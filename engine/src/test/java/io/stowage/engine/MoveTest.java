@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where a moved segment goes, and when it has to stay or to wait. */
+/** Tests the choice of a move's destination, and when a move is refused or must wait for a slot. */
 class MoveTest {
     private final MoveFixture fleet = new MoveFixture();
 

@@ -12,7 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Names of zones, racks, nodes and pools hold text that can be shown, and look different where they are. */
+/**
+ * Tests that topology names must be printable, and that names which look alike cannot denote different failure domains.
+ */
 class NamesOfPlacesTest {
     private EngineFixture fixture = new EngineFixture();
 
@@ -65,7 +67,7 @@ class NamesOfPlacesTest {
 
         assertThat(fixture.registerNode("10.0.0.3", "n3", "z1", "Rack 1")).isEqualTo(ResultCode.CONFLICT);
         assertThat(fixture.reason()).isEqualTo(Reason.SIMILAR_NAME);
-        // in another zone it is another rack
+        // A similar name is allowed in another zone.
         assertThat(fixture.registerNode("10.0.0.3", "n3", "z2", "Rack 1")).isEqualTo(ResultCode.OK);
     }
 

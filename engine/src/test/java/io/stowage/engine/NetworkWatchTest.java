@@ -21,7 +21,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Nodes probe each other: who is really poor is isolated, and nobody else, whatever goes wrong around them. */
+/**
+ * Tests that peer probes isolate nodes with a degraded network, and no others, despite noise, overloaded nodes and
+ * partitions.
+ */
 class NetworkWatchTest {
     private static final int NODES = 400;
     private static final int RACKS = 20;
@@ -45,7 +48,7 @@ class NetworkWatchTest {
             fixture.registerChunk(ip, 1);
             fixture.keepAlive(node, 1, -1, 100 * GIB, 0);
         }
-        // Only who has asked is named to others: it answers them.
+        // Two rounds, because a node is assigned as a peer only after its own request has shown that it answers probes.
         for (int round = 0; round < 2; round++) {
             for (int node = 1; node <= NODES; node++) {
                 peers.put(node, findPeers(node));
@@ -76,7 +79,10 @@ class NetworkWatchTest {
         return found;
     }
 
-    /** Each node finds some paths poor, as told for it and its peer; what has not changed is not sent. */
+    /**
+     * Runs one probe period in which each node reports loss on the (node, peer) paths that match {@code isPoor}. A node
+     * sends a keepalive only if it has loss to report or to clear.
+     */
     private void period(final BiPredicate<Integer, Integer> isPoor) {
         periods++;
         for (int node = 1; node <= NODES; node++) {
@@ -159,7 +165,7 @@ class NetworkWatchTest {
         }
         assertThat(isolated).isEqualTo(poor);
 
-        // they come back by themselves
+        // Isolation ends automatically once the paths recover.
         while (!isolated().isEmpty() && periods < 100) {
             period((node, peer) -> chance(0.005));
         }
@@ -167,7 +173,7 @@ class NetworkWatchTest {
         assertThat(periods).as("not before some time has passed").isGreaterThan(20);
     }
 
-    /** As an agent of version 0.1 does, which somebody went back to. */
+    /** This happens after an agent is downgraded to version 0.1. */
     @Test
     void shouldNotIsolateANodeWhoseNewProgramAnswersNoProbes() {
         fixture.keepAlive(7, 2, -1, 100 * GIB, 0);

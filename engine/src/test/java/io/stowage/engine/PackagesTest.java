@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The engine's packages stand in a line, and each table is changed by few of them. */
+/** Checks the engine's package rules, in particular that only the listed packages modify each table. */
 class PackagesTest {
     private static final String ENGINE = "io.stowage.engine";
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages(ENGINE);
 
-    /** Packages that may change a table, beside the tables' own and the engine, which loads a snapshot. */
+    /** The packages that may modify each table, besides {@code state} and the root package, which loads snapshots. */
     private static final Map<String, List<String>> WRITERS = Map.ofEntries(
             Map.entry("Tables", List.of("snapshot")),
             Map.entry("ClusterTable", List.of("cluster", "topology", "chunk", "space", "placement", "slots")),
@@ -94,7 +94,9 @@ class PackagesTest {
                 && each.getSimpleName().matches(".*Tables?");
     }
 
-    /** What returns nothing changes something, unless it copies out of the table. */
+    /**
+     * Returns whether a method counts as a mutator: it returns {@code void} and its name does not start with "copy".
+     */
     private static boolean changes(final JavaMethod method) {
         return method.getRawReturnType().isEquivalentTo(void.class)
                 && !method.getName().startsWith("copy");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Where segments go, and why not. */
+/** Tests the basic placement rules for spread and space, and the results of refused allocations. */
 class PlacementRulesTest {
     private static final int EM = 1;
 

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The prefetched term and the allowance, for clients other than the keeper. */
+/**
+ * Tests the accounting of prefetched space and the prefetch allowance with raw messages, as clients other than the
+ * keeper may send them.
+ */
 class PrefetchTest {
     private static final int THICK = 0;
     private static final int THIN = SpaceClass.thinned(THICK);

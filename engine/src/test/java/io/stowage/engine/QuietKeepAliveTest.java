@@ -17,7 +17,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A keepalive that changes nothing is answered without an entry; who was heard is told in common. */
+/**
+ * Tests that a keepalive that changes nothing is answered without a log entry. One {@code ChunksHeard} entry records
+ * the liveness of all such chunks.
+ */
 class QuietKeepAliveTest {
     private static final int NOBODY = -1;
 
@@ -53,11 +56,11 @@ class QuietKeepAliveTest {
         final DirectBuffer quiet = fixture.log.getLast().frame();
         assertThat(answered(quiet)).isZero();
 
-        // a thin segment became live, and waits to be measured
+        // A newly reported thin segment is waiting to be measured.
         fixture.report(1, 1, new Row(chunk, Provision.THIN, 1, EXTENT));
         assertThat(answered(quiet)).isEqualTo(NOBODY);
 
-        // other figures than before
+        // The keepalive's capacity differs from the stored one.
         fixture.keepAlive(chunk, 1, -1, 20 * GIB, 0);
         assertThat(answered(quiet)).isEqualTo(NOBODY);
     }
@@ -100,7 +103,10 @@ class QuietKeepAliveTest {
         assertThat(answered(frame)).isZero();
     }
 
-    /** The newest entry once more. */
+    /**
+     * Offers the last log entry again as an unlogged keepalive. Returns the chunk's row, or {@link #NOBODY} if it must
+     * be logged.
+     */
     private int again() {
         return answered(fixture.log.getLast().frame());
     }

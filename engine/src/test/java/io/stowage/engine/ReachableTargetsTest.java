@@ -11,7 +11,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Balance ends where the sums promise more than the extents allow. */
+/**
+ * Tests that balance finishes even if targets computed from byte totals would be unreachable because of extent widths
+ * or zone preferences.
+ */
 class ReachableTargetsTest {
     @ParameterizedTest
     @CsvSource({"3, 24.4", "4, 20.4"})
@@ -55,7 +58,7 @@ class ReachableTargetsTest {
         }
     }
 
-    /** Every extent has two segments in the zone that it prefers. */
+    /** Tries to move segments off {@code source} for balance. Every extent has two segments in its preferred zone. */
     private static void move(final MoveFixture fleet, final int source, final long segments) {
         final int[] siblings = source <= 4 ? new int[] {source % 4 + 1, 5} : new int[] {1, 2};
         for (int i = 0; i < segments; i++) {

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A refusal says "wait" where waiting helps, and nowhere else. Four chunks of 100 GiB, each a node and a zone; segments of 10 GiB. */
+/**
+ * Tests that a refused allocation gets a temporary reason only if waiting can help. There are four chunks of 100 GiB,
+ * each with its own node and zone. Segments are 10 GiB.
+ */
 class RefusalReasonTest {
     private static final int EM = 1;
     private static final int OTHER = 2;

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What one command looks up once holds for each of its items, also behind those that are granted in between. */
+/**
+ * Tests that results cached for the duration of one command stay correct for each item, even after earlier items were
+ * granted.
+ */
 class RefusedItemsTest {
     private static final int EM = 1;
     private static final int CHUNKS = 40;
@@ -22,7 +25,7 @@ class RefusedItemsTest {
     private final EngineFixture fixture = new EngineFixture();
     private final SpaceWire wire = new SpaceWire(fixture);
 
-    /** An item's result, the chunks that had room for it, and those on nodes of their own. */
+    /** An item's result, the numbers of chunks that passed the space and spread filters, and the granted chunks. */
     private record Told(ResultCode result, long space, long spread, List<Integer> chunks) {}
 
     @BeforeEach
@@ -63,7 +66,7 @@ class RefusedItemsTest {
         assertThat(told.get(7).result()).isEqualTo(ResultCode.OK);
     }
 
-    /** A segment larger than an extent finds the few chunks that take it, to the last one, extent by extent. */
+    /** Segments larger than the default extent size must be able to fill the few chunks that can hold them. */
     @Test
     void shouldFindTheLastChunkForASegmentLargerThanAnExtent() {
         final Item six = item(1, 2 * EXTENT);
@@ -76,7 +79,6 @@ class RefusedItemsTest {
         assertThat(told.get(1)).isEqualTo(new Told(ResultCode.NO_SPACE, 0, 0, List.of()));
     }
 
-    /** The next command sees what has happened between the two. */
     @Test
     void shouldLookAnewInTheNextCommand() {
         assertThat(reserve(item(4, 2 * EXTENT)).getFirst().space()).isEqualTo(3);

@@ -14,7 +14,7 @@ import io.stowage.engine.EngineFixture.Row;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Nodes and chunks: known by their natural keys, placed, isolated, silent, removed. */
+/** Tests the life cycle of nodes and chunks: registration by address, maintenance, timeouts and removal. */
 class RegistrationTest {
     private final EngineFixture fixture = new EngineFixture();
 
@@ -145,7 +145,7 @@ class RegistrationTest {
         assertThat(fixture.status().eligible()).isEqualTo(10);
     }
 
-    /** Lets time pass tick by tick while everybody but one keeps alive. */
+    /** Advances time in ticks of one second while every chunk except {@code silent} sends keepalives. */
     private void passTime(final int ms, final int silent) {
         for (int passed = 0; passed < ms; passed += 1_000) {
             fixture.tick(1_000);

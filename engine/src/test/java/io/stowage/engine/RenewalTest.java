@@ -10,7 +10,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Where a segment goes that prefers a full chunk. Five chunks, each a node; the first and the fifth share a zone. */
+/**
+ * Tests the destination of a reposition that prefers a nearly full chunk, as a rebuild in place does. There are five
+ * chunks on separate nodes; the first and fifth share a zone.
+ */
 class RenewalTest {
     private static final int EM = 1;
 

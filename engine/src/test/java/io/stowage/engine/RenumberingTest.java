@@ -10,7 +10,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node at another address is the node that it was. Nodes n1 to n3 are at 10.0.0.2 to 10.0.0.4, with chunks 1 to 3. */
+/**
+ * Tests that a node keeps its identity when its IP address changes. Nodes n1 to n3 start at 10.0.0.2 to 10.0.0.4, with
+ * chunks 1 to 3.
+ */
 class RenumberingTest {
     private static final long CAPACITY_BYTES = 20L << 30;
 

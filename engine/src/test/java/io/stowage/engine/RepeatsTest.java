@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
-/** A delta or give-back that comes again is answered as the first time, and changes nothing. */
+/** Tests that a duplicate delta or free command gets the same reply as the original and changes nothing. */
 class RepeatsTest {
     private static final int SESSION = 7;
     private static final Change REMOVED = new Change(1, Provision.THICK, -1, -EXTENT, 0, 0);
@@ -105,7 +105,7 @@ class RepeatsTest {
         }
     }
 
-    /** Another process may begin to number anew, under the same incarnation. */
+    /** A new process may restart its correlation IDs with the same incarnation. */
     @Test
     void shouldKnowNothingOfAnExtentManagerThatWasRemoved() {
         try (EngineFixture fixture = withFourSegments()) {
@@ -144,7 +144,7 @@ class RepeatsTest {
         return fixture;
     }
 
-    /** The same frame, over the same session. */
+    /** Resends the last frame in the same session. */
     private static void again(final EngineFixture fixture) {
         fixture.applyFrame(SESSION, fixture.log.getLast().frame());
     }

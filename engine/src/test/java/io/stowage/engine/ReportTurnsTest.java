@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reports that do not fit side by side take turns: nobody can keep the others from reporting, and one that is alone may use all the room. */
+/**
+ * Tests that concurrent reports take turns when their rows do not all fit in the staging table. No extent manager can
+ * starve the others, and a single report may use the whole table.
+ */
 class ReportTurnsTest {
     private static final int CHUNKS = 8;
     private static final int STAGED_ROWS = 16;
@@ -101,7 +104,7 @@ class ReportTurnsTest {
         assertThat(report(STUCK, STAGED_ROWS)).isEqualTo(ResultCode.OK);
     }
 
-    /** Between any two messages of the other one it takes all the room that there is. */
+    /** The stuck extent manager fills the staging table between any two messages of the other one. */
     @Test
     void shouldNotWaitAgainForOneThatBeginsAnewAtOnce() {
         begin(STUCK);
@@ -131,7 +134,10 @@ class ReportTurnsTest {
         assertThat(report(HONEST, 1)).isEqualTo(ResultCode.OK);
     }
 
-    /** After a start afresh all report at the same time, each as much as fits, and none waits before it tries again. */
+    /**
+     * As after {@code StartAfresh}, all extent managers report at once. Each report needs the whole staging table and
+     * is retried without delay.
+     */
     @Test
     void shouldGetAllDoneThatBeginAtOnce() {
         final int ems = LIMITS.extentManagers();
@@ -190,7 +196,7 @@ class ReportTurnsTest {
         assertThat(end(HONEST, STAGED_ROWS)).isEqualTo(ResultCode.OK);
     }
 
-    /** What version 0.1 decided stays as it was. */
+    /** Feature level 1 must keep the decisions of version 0.1. */
     @Test
     void shouldRefuseWhoeverFindsNoRoomAtTheFirstLevel() {
         fixture.close();

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** From where a segment is read: not isolated, then least busy, then nearest to its destination. */
+/**
+ * Tests the ranking of a reposition's sources: not isolated first, then least busy, then nearest to the destination.
+ */
 class RepositionRankingTest {
     private static final int EM = 1;
     private static final int DESTINATION = 1;

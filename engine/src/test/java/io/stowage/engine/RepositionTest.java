@@ -13,7 +13,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Segments rebuilt elsewhere: rx is held at the destination until a report or a delta says that it ended. */
+/**
+ * Tests the space accounting of repositions. Space for an incoming copy (rx) stays reserved at the destination until it
+ * is freed or a report or delta ends it.
+ */
 class RepositionTest {
     private static final int EM = 1;
 
@@ -84,12 +87,12 @@ class RepositionTest {
                 .isEqualTo(ResultCode.OK);
         assertThat(fixture.repositioned().destination()).isEqualTo(4);
 
-        // where there is another chunk, it is taken
+        // Another chunk is preferred if one is available.
         assertThat(fixture.reposition(EM, 1, RepositionKind.RECOVER, Provision.THICK, 4, 1, 2))
                 .isEqualTo(ResultCode.OK);
         assertThat(fixture.repositioned().destination()).isEqualTo(3);
 
-        // what is there already, or is to be moved away, does not come back
+        // The replaced chunk is not reused if it is also a source, or if the reposition is a move.
         assertThat(fixture.reposition(EM, 1, RepositionKind.RECOVER, Provision.THICK, 4, 1, 2, 3, 4))
                 .isEqualTo(ResultCode.NO_DOMAIN);
         assertThat(fixture.reposition(EM, 1, RepositionKind.MIGRATE, Provision.THICK, 4, 1, 2, 3))

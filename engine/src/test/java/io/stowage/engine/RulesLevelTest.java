@@ -13,7 +13,10 @@ import io.stowage.engine.state.RulesLevel;
 import io.stowage.engine.state.UnknownLevelException;
 import org.junit.jupiter.api.Test;
 
-/** The level of the rules is state: a log names it, and each level leaves the state as the versions that knew no other would. */
+/**
+ * Tests that the feature level is part of the replicated state: a log entry raises it, it never drops, and an unknown
+ * level is rejected.
+ */
 class RulesLevelTest {
     @Test
     void shouldBeginAtTheFirstLevelWhereTheLogNamesNone() {

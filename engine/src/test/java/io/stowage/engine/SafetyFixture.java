@@ -15,7 +15,10 @@ import io.stowage.engine.state.RulesLevel;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Three racks of two nodes with one chunk each, all with the ids 1 to 6, and an extent manager with extents of three replicas on all of them. */
+/**
+ * An engine fixture with three racks of two nodes, each with one chunk. Nodes and chunks have the IDs 1 to 6. One
+ * extent manager has three-replica extents on all of them.
+ */
 final class SafetyFixture extends EngineFixture {
     static final int EM = 1;
 
@@ -41,7 +44,7 @@ final class SafetyFixture extends EngineFixture {
         keepAlive(chunk(), 1, -1, 100 * EXTENT, 0);
     }
 
-    /** Reports so many segments on the chunks from 1 on. */
+    /** Sends a space report with the given segment counts for chunks 1, 2 and so on. */
     void hold(final long version, final int... segments) {
         final Row[] rows = IntStream.range(0, segments.length)
                 .filter(i -> segments[i] > 0)
@@ -70,7 +73,10 @@ final class SafetyFixture extends EngineFixture {
         local.require(local.submit(heartbeat.encodedLength()));
     }
 
-    /** A report of twenty extents that survive two nodes, with further fields, and with the same answer to the first two stop checks. */
+    /**
+     * Sends a spread report of twenty extents that survive two node failures. {@code fields} sets further fields, and
+     * {@code unreadable} is the result for each of the first two stop checks.
+     */
     ResultCode reportSpread(
             final long safetyVersion, final int unreadable, final Consumer<ReportSpreadEncoder.RowsEncoder> fields) {
         local.buffer().setMemory(0, 1_024, (byte) 0);

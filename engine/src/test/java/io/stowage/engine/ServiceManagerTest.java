@@ -17,7 +17,10 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
-/** The events that a service manager receives. */
+/**
+ * Tests the events for a stable topology and maintenance that a service manager receives, and the event for chunk
+ * capabilities.
+ */
 class ServiceManagerTest {
     private static final long STABLE_MS = 5_000;
 

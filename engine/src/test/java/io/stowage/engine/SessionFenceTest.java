@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Within one incarnation the newest session speaks; whatever comes over an older one is too late. */
+/** Tests that a client's newest session fences its older sessions of the same incarnation. */
 class SessionFenceTest {
     private static final int EM = 1;
     private static final long OLDER = 7;

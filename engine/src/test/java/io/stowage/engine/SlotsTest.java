@@ -23,19 +23,22 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A reposition takes its space and a slot at either end, or nothing; whoever finds no slot is told when there is one. */
+/**
+ * Tests that a reposition atomically gets its space and a slot at each source and the destination, and that waiting
+ * extent managers are notified of freed slots.
+ */
 class SlotsTest {
     private static final int EM = 1;
     private static final int OTHER_EM = 2;
     private static final int MISSING = 999;
 
-    /** The first one: the time. */
+    /** The number of the first reposition, which is derived from the log time. */
     private static final long FIRST = 1_000_000;
 
-    /** A slot that was free, and who was told. */
+    /** A {@code SlotsFreed} event: its recipient and the chunk with the free slot. */
     private record Told(int em, int chunk) {}
 
-    /** What became of an item. */
+    /** The reply to one reposition item. */
     private record Moved(ResultCode result, int source, int destination, long number) {}
 
     private final List<Told> told = new ArrayList<>();
@@ -68,7 +71,7 @@ class SlotsTest {
         fixture.close();
     }
 
-    /** Rebuilds what is missing from one source. */
+    /** Requests the rebuild of a missing replica from a single source. */
     private Moved recover(final int em, final int redundancyLeft, final int source, final int... exclude) {
         return reserve(em, 1, MISSING, item -> item.replicas((short) 2).redundancyLeft((short) redundancyLeft), () -> {
             request.source(source);
@@ -98,7 +101,7 @@ class SlotsTest {
         return new Moved(item.result(), (int) item.source(), (int) item.destination(), item.reposition());
     }
 
-    /** Ends ranges of numbers, each given as the lowest and the highest. */
+    /** Ends the repositions in the given inclusive ranges, passed as pairs of first and last number. */
     private void end(final int em, final long belowVersion, final long... ranges) {
         final ResultCode result = fixture.send(buffer -> {
             final var encoder = new EndRepositionsEncoder().wrapAndApplyHeader(buffer, 0, fixture.headerEncoder);
@@ -151,7 +154,7 @@ class SlotsTest {
         assertThat(recoverLargeSegment().destination()).isEqualTo(large);
     }
 
-    /** So many that random draws miss the large one. */
+    /** Adds so many chunks that random sampling misses the one large chunk, and returns its ID. */
     private int addOneLargeChunkAmongMany() {
         for (int i = 5; i < MISSING - 1; i++) {
             fixture.healthyChunk(i, 100 * GIB);
@@ -208,7 +211,7 @@ class SlotsTest {
         end(EM, 0, first.number(), first.number());
         assertThat(told).containsExactly(new Told(3, 1));
 
-        // two slots are free now, for the first one was not used
+        // Two slots are free now, because the first freed slot was not taken.
         end(EM, 0, second.number(), second.number());
         assertThat(told).containsExactly(new Told(3, 1), new Told(OTHER_EM, 1), new Told(4, 1));
     }
@@ -278,7 +281,7 @@ class SlotsTest {
         }
         assertThat(recover(EM, 0, 1, 2).result()).isEqualTo(ResultCode.NO_SLOT);
 
-        // it reported as version 2, and of what it had reserved before it runs but the second
+        // After report version 2, the extent manager ends all earlier repositions except the second.
         fixture.report(EM, 2);
         end(EM, 2, FIRST + 2, Long.MAX_VALUE, FIRST, FIRST);
 
@@ -287,7 +290,7 @@ class SlotsTest {
                             .result())
                     .isEqualTo(ResultCode.OK);
         }
-        // what was reserved since is not meant
+        // Repeating the command does not end repositions reserved with version 2.
         end(EM, 2, FIRST + 2, Long.MAX_VALUE, FIRST, FIRST);
         assertThat(reserve(EM, 2, MISSING, item -> item.replicas((short) 2), () -> request.source(1))
                         .result())

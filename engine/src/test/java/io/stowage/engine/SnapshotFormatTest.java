@@ -46,14 +46,17 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Snapshots of each level of the rules, byte by byte. Those of a released level never change: where they differ, data directories of that version would not
- * be read any more, or members of two versions would not have the same state. New decisions and new fields of rows belong to the newest level, see
- * {@link RulesLevel}. As long as that is not released, write its files anew by {@code WRITE_GOLDEN=yes} in the environment.
+ * Compares snapshots of each feature level with golden files, byte by byte. The files of a released level must never
+ * change: a difference means that its data directories become unreadable, or that members of different versions
+ * diverge.
+ *
+ * <p>New decisions and row fields belong to the newest level; see {@link RulesLevel}. Until that level is released,
+ * regenerate its files by setting the environment variable {@code WRITE_GOLDEN=yes}.
  */
 class SnapshotFormatTest {
     private static final int BYTES_A_LINE = 32;
 
-    /** What happens before a snapshot. */
+    /** A sequence of commands that builds the state for a snapshot. */
     enum History {
         SPACE(RulesLevel.V0_1) {
             @Override
@@ -82,7 +85,7 @@ class SnapshotFormatTest {
 
         abstract void happenTo(EngineFixture fixture);
 
-        /** A file for each format. */
+        /** Returns the golden file for the snapshot format of the given feature level. */
         Path golden(final int level) {
             final String name = this == SPACE ? "snapshot" : name().toLowerCase(Locale.ROOT);
             return Path.of("src/test/resources/io/stowage/engine/golden")
@@ -131,7 +134,7 @@ class SnapshotFormatTest {
         }
     }
 
-    /** Rows in most tables, also such as were given back. */
+    /** Creates rows in most tables, including freed rows. */
     private static void someSpace(final EngineFixture fixture) {
         for (int number = 1; number <= 4; number++) {
             fixture.healthyChunk(number, 20 * GIB);
@@ -147,7 +150,7 @@ class SnapshotFormatTest {
         fixture.tick(1_000);
     }
 
-    /** Slots that are held and waited for, quotas, and a node that was isolated for its poor link. */
+    /** Creates held slots, slot waiters, quotas, and a node that is isolated for a degraded link. */
     private static void someRecovery(final EngineFixture fixture) {
         fixture.setConfig(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, 1);
         fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
@@ -171,7 +174,7 @@ class SnapshotFormatTest {
         assertThat(fixture.status().isolated()).isEqualTo(1);
     }
 
-    /** Widths of extents, a plan, a balance window, a drain that has begun, and a failing disk. */
+    /** Creates extent widths, a balance plan and window, a running drain, and a failing disk. */
     private static void someMoves(final EngineFixture fixture) {
         fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
         fixture.setConfig(ConfigKey.DISK_HEALTH_SHARE_PPM, 500_000);
@@ -228,7 +231,10 @@ class SnapshotFormatTest {
         });
     }
 
-    /** Cuts the later fields out of a command: positions in the log count its bytes, and the state holds positions. */
+    /**
+     * Removes the fields added after version 0.2 from a command, and returns its new length. Log positions depend on
+     * frame lengths, and the state contains log positions.
+     */
     private static int asOfVersion02(final UnsafeBuffer buffer, final int length, final int blockLength) {
         final int wholeBlock = new MessageHeaderDecoder().wrap(buffer, 0).blockLength();
         final byte[] groups = new byte[length - wholeBlock];
@@ -238,7 +244,10 @@ class SnapshotFormatTest {
         return blockLength + groups.length;
     }
 
-    /** The same for the entries of its first group. Only the last entry may have groups of its own. */
+    /**
+     * Removes the fields added after version 0.3 from each entry of a command's first group, and returns the new
+     * length. Only the last entry may have nested groups.
+     */
     private static int asOfVersion03(final UnsafeBuffer buffer, final int length, final int entryLength) {
         final int group = MessageHeaderEncoder.ENCODED_LENGTH
                 + new MessageHeaderDecoder().wrap(buffer, 0).blockLength();
@@ -273,7 +282,10 @@ class SnapshotFormatTest {
         });
     }
 
-    /** Its chunks keep alive as those of 0.2 do. */
+    /**
+     * Returns a fixture that encodes keepalives as version 0.2 does, and reservations and report rows as version 0.3
+     * does.
+     */
     private static EngineFixture fixture(final int level) {
         return new EngineFixture(level) {
             @Override

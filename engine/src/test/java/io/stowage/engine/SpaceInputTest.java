@@ -27,7 +27,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What cannot be is refused with its reason and figures, right up to each limit, and changes nothing. */
+/**
+ * Tests invalid allocation, reposition and free requests at each limit: they are refused with the right reason and
+ * values, and leave the state unchanged.
+ */
 class SpaceInputTest {
     private static final int EM = 1;
     private static final int THICK = 0;
@@ -87,7 +90,7 @@ class SpaceInputTest {
 
     @Test
     void shouldRankNoMoreSourcesThanAReplyHolds() {
-        // given: extents that are nearly whole, so many that their sources would not fit into a reply
+        // given so many wide extents that their ranked sources would not fit into one reply
         final int holders = 24;
         for (int i = 4; i <= holders + 1; i++) {
             fixture.healthyChunk(i, 100 * GIB);

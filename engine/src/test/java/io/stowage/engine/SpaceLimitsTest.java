@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Each limit of a decision holds to the byte: the last byte within it is granted, the next is not. */
+/** Tests that each space limit is exact: the last byte within it is granted, and one more is refused. */
 class SpaceLimitsTest {
     private static final int EM = 1;
     private static final int THICK = 0;
@@ -60,7 +60,7 @@ class SpaceLimitsTest {
         return item;
     }
 
-    /** So many bytes are granted, and not one more. */
+    /** Asserts that a segment of {@code bytes} is granted and that one byte more is refused. */
     private void holds(final int spaceClass, final long bytes, final Purpose purpose) {
         assertThat(wire.reserve(EM, 1, 9, item(spaceClass, bytes + 1, purpose))).isEqualTo(ResultCode.NO_SPACE);
         assertThat(wire.reserve(EM, 1, 9, item(spaceClass, bytes, purpose))).isEqualTo(ResultCode.OK);
@@ -101,7 +101,7 @@ class SpaceLimitsTest {
 
     @Test
     void shouldHoldNominalBytesOfEveryKindToTheOversubscription() {
-        fixture.setConfig(ConfigKey.BALANCE_START_PPM, 1_000_000); // lets its moves go uphill
+        fixture.setConfig(ConfigKey.BALANCE_START_PPM, 1_000_000); // Allows moves to a fuller chunk.
         fixture.setConfig(ConfigKey.THIN_WATERMARK_PPM, 1_000_000);
         fixture.setConfig(ConfigKey.HEADROOM_NEW_PPM, 0);
         fixture.setConfig(ConfigKey.OVERSUBSCRIPTION_PPM, 1_000_000);

@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Random commands of all kinds in all classes, on chunks that are soon full: whatever is taken, the engine's view is that of the
- * naive model; whatever is refused changes nothing; and the model knows which of the two must happen.
+ * Compares the engine's space accounting with the reference model, using random commands in all space classes on chunks
+ * that fill up quickly. The model predicts whether each command is accepted, and both must agree after every step.
  */
 class SpacePropertyTest {
     private static final int STEPS = 300;
@@ -314,7 +314,10 @@ class SpacePropertyTest {
         }
     }
 
-    /** Each change in its turn leaves its row whole, and thick and thin together do not grow. */
+    /**
+     * Returns whether a delta is valid: each change, applied in order, leaves its row consistent, and thick plus thin
+     * bytes do not grow.
+     */
     private static boolean canBear(final Map<Place, Amount> reported, final List<Map.Entry<Place, Amount>> changes) {
         final Map<Place, Amount> rows = new HashMap<>(reported);
         final Map<Place, Long> growth = new HashMap<>();
@@ -327,7 +330,7 @@ class SpacePropertyTest {
         return growth.values().stream().allMatch(bytes -> bytes <= 0);
     }
 
-    /** Mostly a change that the row can bear. */
+    /** Returns a random change that is usually valid for the row. */
     private static Amount change(final SplittableRandom random, final Amount row) {
         return switch (random.nextInt(6)) {
             case 0 -> Amount.NONE.minus(row);
@@ -436,7 +439,7 @@ class SpacePropertyTest {
         }
     }
 
-    /** What {@link SpaceViews#views} must show. */
+    /** Returns the model's expected entry of {@link SpaceViews#views} for a chunk and tier. */
     private List<Long> view(final int chunk, final Tier tier) {
         final long capacity = model.capacity(chunk, tier);
         final long total = model.total(chunk, tier);

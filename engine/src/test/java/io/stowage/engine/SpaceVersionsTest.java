@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Reservations by space version: granted, covered by reports, given back, refused. */
+/** Tests how reservations are tracked by space version until a report covers them or they are freed. */
 class SpaceVersionsTest {
     private static final int EM = 1;
 
@@ -145,7 +145,7 @@ class SpaceVersionsTest {
         fixture.keepAlive(chunk, 1, fixture.engine.position(), 100 * GIB, 0);
         assertThat(fixture.space(chunk).allocated()).isEqualTo(EXTENT);
 
-        // when: the thin one goes, the thick one becomes thin, and nothing but the next report tells
+        // when the thin segment is deleted and the thick one becomes thin, with only a report and no delta
         fixture.report(EM, 3, new Row(chunk, Provision.THIN, 1, EXTENT));
 
         // then

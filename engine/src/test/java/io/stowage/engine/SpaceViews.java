@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the engine says of its space when it is asked. */
+/** Queries the engine's space accounting and returns it as lists that are easy to compare. */
 final class SpaceViews {
     private final EngineFixture fixture;
     private final MessageHeaderEncoder header;
@@ -18,7 +18,10 @@ final class SpaceViews {
         header = fixture.headerEncoder;
     }
 
-    /** Views by chunk and tier, each: capacity, total, failed, allocated, the nine terms of either priority, segments. */
+    /**
+     * Returns, for each chunk and tier: capacity, total, failed and allocated bytes, the nine accounting terms of
+     * normal and then of prioritized data, and the segment count.
+     */
     Map<List<Integer>, List<Long>> views() {
         fixture.query(buffer -> {
             final SpaceQueryEncoder encoder = Blank.message(new SpaceQueryEncoder(), buffer, header);
@@ -61,7 +64,10 @@ final class SpaceViews {
         return views;
     }
 
-    /** Rows of the list of extent managers: last version, pending bytes, reported bytes, rows, versions, last seen, by id. */
+    /**
+     * Returns, for each extent manager ID: last report version, pending bytes, reported bytes, row count, open versions
+     * and the time last seen.
+     */
     Map<Integer, List<Long>> extentManagers() {
         fixture.query(buffer -> {
             final EmsQueryEncoder encoder = Blank.message(new EmsQueryEncoder(), buffer, header);

@@ -19,9 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Commands about space in all classes, sent through a fixture; what its own words cannot say. */
+/**
+ * Sends space commands that {@link EngineFixture} has no method for: in any space class, with several items, or with
+ * invalid fields.
+ */
 final class SpaceWire {
-    /** Where segments stand. */
+    /** The key of a space row. */
     record Place(int chunk, int spaceClass) {}
 
     final EngineFixture fixture;
@@ -32,7 +35,9 @@ final class SpaceWire {
         local = fixture.local;
     }
 
-    /** An item of a reservation; fields as in the schema, raw where they may be wrong. */
+    /**
+     * An item of an allocation or reposition request. Fields are not validated, so that tests can send invalid values.
+     */
     static final class Item {
         int spaceClass;
         int replicas = 1;
@@ -79,14 +84,14 @@ final class SpaceWire {
         return local.submit(allocation.encodedLength());
     }
 
-    /** Overwrites one byte with what no setter takes, if the field's offset is not negative. */
+    /** Writes an invalid enum value at {@code offset + badField}, unless {@code badField} is negative. */
     private void damage(final int offset, final int badField) {
         if (badField >= 0) {
             local.buffer().putByte(offset + badField, (byte) 9);
         }
     }
 
-    /** Result of each item of the last reservation, with its size and chunks. */
+    /** One item of an allocation reply. */
     record Granted(
             ResultCode result, long bytes, long extents, int segmentsPerExtent, List<Integer> chunks, int registered) {}
 
@@ -127,7 +132,7 @@ final class SpaceWire {
         return local.submit(reposition.encodedLength());
     }
 
-    /** Result of each item of the last reposition, with its destination and ranked sources. */
+    /** One item of a reposition reply. */
     record Moved(ResultCode result, long bytes, int source, int destination, List<Integer> ranked, int registered) {}
 
     List<Moved> moved() {
@@ -157,7 +162,7 @@ final class SpaceWire {
         return free(em, incarnation, version, spaceClass, bytes, chunks, -1);
     }
 
-    /** With one byte of the block overwritten, if the field's offset is not negative. */
+    /** Frees reserved segments, corrupting the field at offset {@code badField} unless that is negative. */
     ResultCode free(
             final int em,
             final long incarnation,
@@ -252,7 +257,7 @@ final class SpaceWire {
         return sendRows(true, em, incarnation, version, changes, badField);
     }
 
-    /** Thick segments become thin. */
+    /** Sends an {@code UpdateProvision} that converts thick segments to thin. */
     ResultCode becomeThin(
             final int em,
             final long incarnation,
@@ -290,7 +295,10 @@ final class SpaceWire {
         return local.submit(writer.encodedLength());
     }
 
-    /** A keepalive that names the tiers given, each with total, failed, used by NORMAL and used by PRIORITIZED. */
+    /**
+     * Sends a keepalive. Each tier's array holds its total and failed bytes, then the thin bytes used by normal and by
+     * prioritized data.
+     */
     ResultCode keepAlive(final int chunk, final long fence, final int running, final Map<Integer, long[]> tiers) {
         final KeepAliveWriter alive = local.keepAlive(fixture.sender(Role.CHUNK, chunk, 1), fence);
         alive.fields().runningRecovers(running);
@@ -305,7 +313,7 @@ final class SpaceWire {
         return local.fence();
     }
 
-    /** Refused with its reason and figures, and nothing changed. */
+    /** Asserts that the command is refused with the given result, reason and values, and leaves the state unchanged. */
     void refuses(
             final ResultCode result,
             final Reason reason,

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Survival is claimed only by current reports. */
+/** Tests that the engine states how many failures the data survives only while the spread reports are current. */
 class SpreadReportTest {
     private final SafetyFixture fixture = new SafetyFixture();
 

@@ -16,7 +16,10 @@ import io.stowage.engine.EngineFixture.Row;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A state that was started afresh promises nothing before it knows what is there. */
+/**
+ * Tests that after {@code StartAfresh}, which rebuilds a lost state from its clients, the engine grants no space until
+ * every extent manager has reported.
+ */
 class StartAfreshTest {
     private final EngineFixture fixture = new EngineFixture();
 

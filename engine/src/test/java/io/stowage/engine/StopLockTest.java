@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stop checks, the one stop lock, and the maintenance of a hold. */
+/** Tests stop checks, the cluster-wide stop lock, and holds, which keep the checked nodes in maintenance. */
 class StopLockTest {
     private static final long ALICE = 11;
     private static final long BOB = 12;

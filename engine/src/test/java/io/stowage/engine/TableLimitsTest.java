@@ -19,7 +19,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tables are filled to their last row and not beyond: what does not fit is refused whole, and what is there stays. */
+/**
+ * Tests that tables can be filled to their last row, and that a command needing more rows is refused without affecting
+ * existing ones.
+ */
 class TableLimitsTest {
     private static final int SPACE_ROWS = 3;
     private static final int STAGED_ROWS = 4;

@@ -24,7 +24,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Two pools of three nodes, each node with one chunk of 100 segments in either tier: chunks 1 to 3 in the default pool, 4 to 6 in pool 2. */
+/**
+ * An engine fixture with two pools of three nodes. Each node has one chunk with space for 100 segments in each tier.
+ * Chunks 1 to 3 are in the default pool, and 4 to 6 in pool 2.
+ */
 final class TierFixture extends EngineFixture {
     static final int EM = 1;
     static final int FAST = SpaceClasses.of(Tier.PERFORMANCE, Provision.THICK, Priority.NORMAL);
@@ -56,7 +59,10 @@ final class TierFixture extends EngineFixture {
         local.require(local.submit(alive.encodedLength()));
     }
 
-    /** Reports so many segments in the PERFORMANCE tier of each chunk of the default pool, and lets a tick pass. */
+    /**
+     * Reports the given numbers of normal and pinned segments in the {@code PERFORMANCE} tier of each chunk of the
+     * default pool, then advances one second.
+     */
     void hold(final int normal, final int pinned) {
         reportBegin(EM, ++version);
         final SpaceRowsWriter rows = local.reportRows(em(EM, 1), version);
@@ -70,7 +76,7 @@ final class TierFixture extends EngineFixture {
         tick(1_000);
     }
 
-    /** Asks for extents of three replicas in the default pool. */
+    /** Requests one extent of three replicas in the default pool, unless {@code more} changes these fields. */
     ReserveForAllocationReplyDecoder.ItemsDecoder reserve(
             final int spaceClass,
             final Purpose purpose,
@@ -83,7 +89,7 @@ final class TierFixture extends EngineFixture {
         return grantedItem();
     }
 
-    /** A heartbeat about one quota. */
+    /** Sends a heartbeat with the running and waiting commands of one quota, and returns the reply. */
     EmHeartbeatReplyDecoder beat(final CommandKind kind, final int chunk, final int running, final int waiting) {
         final EmHeartbeatEncoder beat = local.begin(new EmHeartbeatEncoder(), em(EM, 1));
         beat.quotasCount(1)
@@ -103,7 +109,7 @@ final class TierFixture extends EngineFixture {
         return beat(CommandKind.ELEVATE, 0, 0, 0);
     }
 
-    /** Of each pool, as in {@code FAST FALSE}. */
+    /** Returns each pool's sink mode and elevate flag as text, such as {@code FAST FALSE}. */
     List<String> modes() {
         local.submit(local.begin(new PoolsQueryEncoder(), operator()).encodedLength());
         final List<String> modes = new ArrayList<>();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each pool sinks and elevates by its own fill. */
+/** Tests sinking, elevating and reclassifying data. Each pool's modes depend only on how full that pool is. */
 class TieringTest {
     private static final int FAST = TierFixture.FAST;
     private static final int PINNED = TierFixture.PINNED;

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What chunks and extent managers cannot settle by themselves is acted on, and told for as long as it lasts. */
+/**
+ * Tests faults that clients cannot resolve themselves, such as a missing disk or a refused registration or report. The
+ * engine lists each for as long as it lasts.
+ */
 class TroublesTest {
     private static final int PORT = 10_000;
 
@@ -143,7 +146,7 @@ class TroublesTest {
         assertThat(fixture.status().disconnected() + fixture.status().lost()).isZero();
     }
 
-    /** The first three chunks keep alive. */
+    /** Advances time while chunks 1 to 3 send keepalives. */
     private void pass(final int seconds) {
         for (int second = 0; second < seconds; second++) {
             for (int chunk = 1; chunk <= 3; chunk++) {

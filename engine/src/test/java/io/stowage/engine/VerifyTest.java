@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@link Engine#verify} finds a sum that is wrong by one, whichever it is. */
+/** Tests that {@link Engine#verify} detects any accounting total that is off by one. */
 class VerifyTest {
     private static final int EM = 1;
 
@@ -71,7 +71,7 @@ class VerifyTest {
         dispatcher.verify();
     }
 
-    /** Every figure of a row of a table, one after the other, counts one more. */
+    /** Adds one to each accounting term of a chunk's row in turn. */
     @Test
     void shouldFindEveryTermThatIsWrong() {
         int found = 0;

@@ -26,10 +26,14 @@ import org.agrona.concurrent.ShutdownSignalBarrier;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * A storage daemon with one directory: it registers itself as a chunk, and keeps alive with what it measures there. It speaks in datagrams, which needs no media driver.
+ * An example storage daemon that registers one directory as a chunk and reports its space in each keepalive. It
+ * connects by datagrams, so it needs no media driver.
  */
 public final class ChunkDaemon implements ChunkListener, AutoCloseable {
-    /** The promise changes in steps, not with every file that others write on the disk. */
+    /**
+     * The reported capacity is rounded down to this step, so that it does not change whenever another program writes to
+     * the disk.
+     */
     private static final long GRAIN_BYTES = 64L << 20;
 
     /** Thin segments count in blocks of the cluster's {@code THIN_BLOCK_BYTES}. */
@@ -43,7 +47,7 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
 
     ChunkDaemon(final SessionContext session, final Path directory, final String ip, final int port) {
         this.directory = directory;
-        // Under a name that stays, the node is known again at another address.
+        // With a stable name, the server recognises the node after its address changes.
         final String node = System.getProperty("node", "node-" + ip);
         client = ChunkClient.connect(new ChunkClient.Context()
                 .session(session)
@@ -56,7 +60,8 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
     /**
      * Runs until Ctrl-C.
      *
-     * @param args where the server takes datagrams, the directory, the address and port at which clients reach this daemon's data, and the secrets file if the server wants a proof.
+     * @param args the server's datagram channel, the data directory, the IP address and port of this daemon's data
+     *     service, and the secrets file if the server requires authentication.
      */
     public static void main(final String... args) {
         if (args.length < 4) {
@@ -85,11 +90,15 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
         return args.length > 4 ? session.secretsFile(Path.of(args[4])) : session;
     }
 
-    /** Called before each keepalive, so it must be quick; see {@code startMeasurement} for a daemon with many files. */
+    /**
+     * Measures capacity and thin usage. Runs before each keepalive, so it must be quick; see {@code startMeasurement}
+     * for a daemon with many files.
+     */
     private void measure(final ChunkMeasurement measurement) {
         try {
             if (!Files.exists(directory.resolve(ChunkIdentity.FILE))) {
-                // Another disk, or none. Whoever says nothing more is taken for lost, and what was here is rebuilt.
+                // The disk was replaced or removed, so exit. Without keepalives the chunk becomes LOST and its segments
+                // are rebuilt.
                 isDiskThere = false;
                 throw new NoSuchFileException("the disk of chunk " + client.chunk() + " is gone");
             }
@@ -98,7 +107,7 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
             final long thinBytes = usedBytes(directory.resolve("thin"), THIN_BLOCK_BYTES);
             measurement.tier(Tier.CAPACITY, promisedBytes, 0, thinBytes, 0);
         } catch (final IOException | UncheckedIOException failure) {
-            // All of it counts as failed: nothing new comes here, and what is here counts on.
+            // Report all capacity as failed: the chunk gets no new segments, and its existing ones still count.
             System.err.println("cannot measure " + directory + ": " + failure.getMessage());
             measurement.tier(Tier.CAPACITY, promisedBytes, promisedBytes, 0, 0).warning(true);
         }

@@ -31,15 +31,16 @@ import org.agrona.concurrent.ShutdownSignalBarrier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An extent manager that keeps as many extents as it is told: it asks for space, remembers which chunks gave it, reports that, moves segments for balance, and drops extents
- * that are too many. One thread does everything, by {@link #poll()}.
+ * An example extent manager that uses the low-level client to maintain a given number of extents. It reserves space,
+ * stores and reports the locations, moves segments for balance, and deletes surplus extents. One thread does
+ * everything, in {@link #poll()}.
  */
 public final class ExtentManager implements ExtentListener, MovableSegments, AutoCloseable {
     private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
     private static final int REPLICAS = 3;
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A segment that is to leave a chunk, and its extent as it was then. */
+    /** A planned move of a segment off {@code chunk}, with the extent as it was when the move was planned. */
     private record Move(long id, ExtentTable.Extent extent, int chunk) {}
 
     private final ExtentTable table;
@@ -61,7 +62,8 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
     /**
      * Runs until Ctrl-C.
      *
-     * @param args where the server is, this extent manager's id, the file for its table, how many extents it shall hold, and the secrets file if the server wants a proof.
+     * @param args the server's channel, this extent manager's ID, the file for its table, the number of extents to
+     *     maintain, and the secrets file if the server requires authentication.
      */
     public static void main(final String... args) {
         if (args.length < 4) {
@@ -91,7 +93,10 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
         return args.length > 4 ? session.secretsFile(Path.of(args[4])) : session;
     }
 
-    /** One turn: replies come in by the listener's methods below, and heartbeats and reports leave by themselves. */
+    /**
+     * Polls the client, which delivers replies and sends heartbeats and reports, then requests missing extents or
+     * deletes a surplus one. Returns the client's work count.
+     */
     int poll() throws IOException {
         final int work = client.poll();
         if (!client.isReady() || isAsking) {
@@ -99,7 +104,8 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
         }
         final int missing = wanted - table.size();
         if (missing > 0 && System.nanoTime() - notBeforeNs > 0) {
-            // Negative: nothing was sent, try again with the next turn. 0 bytes: the cluster's extent size.
+            // A negative result means that nothing was sent, so the next poll retries. A size of 0 selects the
+            // cluster's extent size.
             isAsking = client.reserveForAllocation(THICK, Purpose.NEW, REPLICAS, missing, 0) > 0;
         } else if (missing < 0) {
             final ExtentTable.Extent dropped = table.removeLast();
@@ -111,13 +117,13 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
         return work;
     }
 
-    /** Also after each lost session. */
+    /** Called after the first connect, and again after each reconnect. */
     @Override
     public void onReady(final long version) {
         System.out.println("ready");
     }
 
-    /** First the table has the locations for good, then they are accepted: a report tells the server what the table holds. */
+    /** Saves the granted locations before accepting them, because space reports must match the stored table. */
     @Override
     public ReserveAction onReserved(
             final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
@@ -138,7 +144,7 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
             return ReserveAction.ABANDON;
         }
         System.out.println("got " + granted.size() + " extents, has " + table.size());
-        // It would come by itself within a minute.
+        // Optional: the periodic report would follow within a minute.
         client.reportSpace();
         return ReserveAction.ACCEPT;
     }
@@ -154,7 +160,10 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
         System.out.println("refused: " + ResultText.of(result, reason, expected, found));
     }
 
-    /** Whether something was reserved is not known. It does not matter: what is in no report is free again. */
+    /**
+     * Handles a request whose outcome is unknown. No cleanup is needed: the server frees reserved space that the next
+     * report omits.
+     */
     @Override
     public void onUnknown(final long correlationId) {
         pause();
@@ -165,7 +174,10 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
         return table.extentsOn(chunk);
     }
 
-    /** The server picks the destination, away from the other replicas. */
+    /**
+     * Describes a move of the extent's segment off a chunk, or returns null if it has none there. The server picks the
+     * destination, away from the other replicas.
+     */
     @Override
     public @Nullable Reposition move(final long id, final int chunk) {
         final ExtentTable.Extent extent = table.extent(id);
@@ -182,7 +194,10 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
                 .attach(new Move(id, extent, chunk));
     }
 
-    /** These extents have no data. One that has is copied here, from {@code readFrom()} to {@code destination()}, and the rest follows when that is done. */
+    /**
+     * Completes a granted move. These extents have no data; a real extent manager would first copy the segment from
+     * {@code readFrom()} to {@code destination()}.
+     */
     @Override
     public void onReposition(final Reposition reposition) {
         final Move move = (Move) Objects.requireNonNull(reposition.attachment());

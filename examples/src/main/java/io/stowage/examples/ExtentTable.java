@@ -12,7 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Which chunks hold which extent, in a file that survives the program: a line an extent, its segment size and its chunks. Its id is its place. */
+/**
+ * Stores the locations of extents in a text file. Each line holds one extent's segment size and chunk IDs, and the
+ * line's index is the extent's ID.
+ */
 final class ExtentTable {
     private final Path file;
     private final List<Extent> extents = new ArrayList<>();
@@ -20,9 +23,10 @@ final class ExtentTable {
     /**
      * An extent.
      *
-     * @param version      of the newest request that reserved a segment of it; 0 for one of an earlier run.
-     * @param segmentBytes nominal size on each chunk.
-     * @param chunks       ids, one a replica.
+     * @param version the space version of the newest request that reserved one of its segments; 0 if it was loaded from
+     *     the file.
+     * @param segmentBytes the nominal size on each chunk.
+     * @param chunks the chunk ID of each replica.
      */
     record Extent(long version, long segmentBytes, List<Integer> chunks) {
         private static Extent parse(final String line) {
@@ -56,7 +60,7 @@ final class ExtentTable {
         return extents.size();
     }
 
-    /** Null where there is none. */
+    /** Returns the extent with this ID, or null if there is none. */
     @Nullable
     Extent extent(final long id) {
         return id < extents.size() ? extents.get((int) id) : null;
@@ -69,12 +73,12 @@ final class ExtentTable {
                 .toArray();
     }
 
-    /** A bit for each number of replicas that an extent has. */
+    /** Returns a mask in which bit n is set if some extent has n replicas. */
     long widths() {
         return extents.stream().mapToLong(extent -> 1L << extent.chunks.size()).reduce(0, (all, each) -> all | each);
     }
 
-    /** Tells the client what the table held before it started, for its first report. */
+    /** Returns a ledger preloaded with the stored extents, for the client's first space report. */
     ExtentLedger ledger(final int spaceClass) {
         final ExtentLedger ledger = new ExtentLedger(4_096);
         for (final Extent extent : extents) {
@@ -109,7 +113,7 @@ final class ExtentTable {
         return removed;
     }
 
-    /** Never half written: the new file takes the place of the old one at once. */
+    /** Writes the table to a temporary file, which then replaces the old file atomically. */
     private void save() throws IOException {
         final Path next = file.resolveSibling(file.getFileName() + ".next");
         Files.write(next, extents.stream().map(Extent::line).toList());

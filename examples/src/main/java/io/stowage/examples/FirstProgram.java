@@ -30,7 +30,7 @@ public final class FirstProgram {
         final MemoryStore store = new MemoryStore();
         try (ExtentKeeper keeper =
                 ExtentKeeper.connect(new ExtentKeeper.Context(session, store, store).prefetch(1_000, 1L << 30))) {
-            // A real program would go about its work while the stock fills.
+            // A real program would do other work while the stock fills.
             keeper.prefetch(ExtentPolicy.of(kind));
             final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
             while (keeper.prefetchStatus().extents() == 0 && System.nanoTime() - endNs < 0) {

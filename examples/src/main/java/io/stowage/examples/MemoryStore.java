@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The table and disks of {@link FirstProgram}, whose extents are never written. The {@code blockstore} package has durable ones. */
+/**
+ * An in-memory extent table and stub disks for {@link FirstProgram}, which never writes to its extents. The
+ * {@code blockstore} package has durable implementations.
+ */
 final class MemoryStore implements io.stowage.client.keeper.ExtentTable, Disks {
     private final Map<Long, Extent> extents = new HashMap<>();
     private final Set<Long> deleted = new HashSet<>();

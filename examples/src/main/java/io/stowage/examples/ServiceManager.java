@@ -28,7 +28,8 @@ import java.util.function.ToLongFunction;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * A service manager: sends the commands on its standard input, and prints when a real one would move its service replicas.
+ * An example service manager. It reads the following commands from standard input and sends them to the server. It also
+ * prints the events on which a real service manager would move its service replicas.
  *
  * <pre>
  * register IP NAME ZONE RACK
@@ -72,7 +73,10 @@ public final class ServiceManager implements OperatorListener {
                 : session.embeddedDriver(true);
     }
 
-    /** Runs on its own thread, and so only queues: the client is not thread-safe. */
+    /**
+     * Reads commands from standard input on a separate thread. It only queues them, because the client is not
+     * thread-safe.
+     */
     private void readCommands() {
         final Scanner input = new Scanner(System.in, StandardCharsets.UTF_8);
         while (input.hasNextLine()) {
@@ -93,7 +97,7 @@ public final class ServiceManager implements OperatorListener {
         };
     }
 
-    /** A request stays first in the queue while there is no session or the channel is full. */
+    /** Sends the first queued request. The request stays queued while there is no session or the channel is full. */
     private void sendNext(final OperatorClient client) {
         final ToLongFunction<OperatorClient> next = unsent.peek();
         if (next == null) {
@@ -171,7 +175,7 @@ public final class ServiceManager implements OperatorListener {
         }
     }
 
-    /** Events are lost while there is no session or no leader. */
+    /** Queues queries for the status and the nodes, because events are lost while there is no session or no leader. */
     private void queryState() {
         unsent.add(OperatorClient::queryStatus);
         unsent.add(client -> client.queryNodes(0, 0));

@@ -1,6 +1,4 @@
-/**
- * Programs to copy from: an extent manager, a storage daemon and a service manager, written with the SDK alone.
- */
+/** Example programs that use only the SDK: an extent manager, a storage daemon and a service manager. */
 @NullMarked
 package io.stowage.examples;
 

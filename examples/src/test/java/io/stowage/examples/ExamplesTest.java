@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples as processes of their own, started as a reader starts them, against a real server with secrets. */
+/** Runs the example programs as separate processes against a real server, the way a user would start them. */
 @Timeout(300)
 class ExamplesTest {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(90);
@@ -113,12 +113,12 @@ class ExamplesTest {
             // then
             await("five extents are reported", () -> areReported(operator, 5));
 
-            // when: it starts again, and shall have fewer
+            // when: the extent manager restarts with a lower target
             first.destroy();
             first.waitFor();
             final Process second = startExtentManager(2);
 
-            // then: it knows what it had
+            // then: it drops stored extents and allocates none
             await("two extents are left", () -> areReported(operator, 2));
             assertThat(output("manager-5")).contains("got 5 extents, has 5").doesNotContain("Exception");
             assertThat(output("manager-2"))
@@ -126,7 +126,7 @@ class ExamplesTest {
                     .doesNotContain("got ");
             assertThat(output("daemon-1")).contains(" is HEALTHY").doesNotContain("Exception");
 
-            // when: it shall have many, and then a fourth chunk joins
+            // when: it restarts with a target of 40, and then a fourth chunk joins
             second.destroy();
             second.waitFor();
             startExtentManager(40);
@@ -136,7 +136,7 @@ class ExamplesTest {
             operator.configure(ConfigKey.BALANCE_PERIOD_MS, 200).orThrow();
             startDaemon(4, writeSecret(Role.CHUNK));
 
-            // then: each has about 30 segments, for the server as in the table
+            // then: each chunk has about 30 segments, and the server agrees with the table
             await("it is even", () -> isEven(operator.space()));
             assertThat(output("manager-40")).contains(" to 4\n").doesNotContain("Exception");
         }

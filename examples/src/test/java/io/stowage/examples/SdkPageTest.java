@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** What a reader copies from {@code docs/coding/java.md} is what is built here. */
+/** Checks that the program and the version quoted in {@code docs/coding/java.md} match the source. */
 class SdkPageTest {
     private static final Path PAGE = Path.of("..", "docs", "coding", "java.md");
 

@@ -6,11 +6,11 @@ import io.stowage.server.StandaloneServer;
 import io.stowage.server.session.Secrets;
 import java.nio.file.Path;
 
-/** A server that needs little memory, on free ports of loopback. */
+/** Launches a test server that needs little memory, on free loopback ports. */
 public final class SmallServer {
     private SmallServer() {}
 
-    /** Starts it in this process. */
+    /** Starts the server in this process. */
     public static StandaloneServer launch(final Path directory, final Secrets secrets) {
         final StandaloneServer.Context context = new StandaloneServer.Context()
                 .directory(directory)

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Block devices that this machine need not have, from trees as their drivers show them. */
+/** Tests the block device probe against fake sysfs trees, to cover hardware that the test machine may lack. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
 final class BlockDeviceFixtureTest {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import oshi.SystemInfo;
 import oshi.hardware.HWDiskStore;
 
-/** This machine's block devices, and loop devices made for the test. */
+/** Tests the probe against this machine's block devices, and against loop devices created for the test. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
 final class BlockDeviceProbeTest {

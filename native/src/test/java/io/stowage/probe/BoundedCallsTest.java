@@ -60,7 +60,7 @@ final class BoundedCallsTest {
         assertThat(other).isEqualTo(Reading.measured(2));
         assertThat(asked).hasValue(1);
 
-        // and when it answers at last, it may be asked again
+        // once the hung call returns, new calls are accepted
         release.countDown();
         assertThat(ended.await(60, TimeUnit.SECONDS)).isTrue();
         Reading<Integer> again = second;
@@ -99,7 +99,7 @@ final class BoundedCallsTest {
         release.countDown();
     }
 
-    // As a thread in the kernel does.
+    // Ignores interrupts, like a thread that is blocked in the kernel.
     private static void awaitUninterruptibly(final CountDownLatch latch) {
         boolean done = false;
         while (!done) {

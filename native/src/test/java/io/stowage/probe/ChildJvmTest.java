@@ -23,7 +23,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The probes in JVMs that are not as lucky as this one: another system, no native access, no rights. */
+/**
+ * Runs the probes in child JVMs that claim another operating system, forbid native access, or run as an unprivileged
+ * user.
+ */
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
 final class ChildJvmTest {
@@ -32,7 +35,7 @@ final class ChildJvmTest {
     @TempDir
     private Path directory;
 
-    /** The code under test, where any user may read it. */
+    /** A world-readable copy of the code under test. */
     private Path code = Path.of("unset");
 
     @BeforeEach
@@ -44,7 +47,6 @@ final class ChildJvmTest {
                     type.getProtectionDomain().getCodeSource().getLocation().toURI();
             copy(Path.of(location), code);
         }
-        // Where the libraries come as jars, they lie there side by side.
         Command.outputOf("chmod", "-R", "a+rX", code.toString());
     }
 
@@ -152,7 +154,7 @@ final class ChildJvmTest {
             for (final Path file : files.filter(Files::isRegularFile).toList()) {
                 final Path target = to.resolve(from.relativize(file));
                 Files.createDirectories(target.resolveSibling("."));
-                // Both trees have a package-info of the same package.
+                // The main and test classes both contain this package's package-info.
                 Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
             }
         }

@@ -12,11 +12,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
-/** A program run to its end: its output, both streams in one, and its exit code. */
+/** The exit code and the merged standard output and error of an external program. */
 record Command(int exitCode, String output) {
     private static final long LIMIT_SECONDS = 60;
 
-    /** Runs a program and waits for its end; the test fails if that takes more than a minute. */
+    /** Runs a program and waits for it to exit. Fails the test if that takes more than a minute. */
     static Command run(final String... command) throws IOException {
         final Path file = Files.createTempFile("command", ".out");
         try {
@@ -41,7 +41,7 @@ record Command(int exitCode, String output) {
         }
     }
 
-    /** Runs a program that must succeed. */
+    /** Runs a program, asserts that it exits with 0, and returns its output. */
     static String outputOf(final String... command) throws IOException {
         final Command ended = run(command);
         assertThat(ended.exitCode())

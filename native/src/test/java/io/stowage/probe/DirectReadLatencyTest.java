@@ -48,7 +48,7 @@ final class DirectReadLatencyTest {
             // then: the device itself counted each of the reads
             assertThat(readsOf(loop) - readsBefore).isGreaterThanOrEqualTo(200);
             assertThat((sectorsWrittenTo(loop) - writtenBefore) * 512).isGreaterThanOrEqualTo(1L << 20);
-            // what the memory's alignment is depends on the kernel, the offset's is the device's sector
+            // the memory alignment depends on the kernel; the offset alignment is the device's sector size
             assertThat(report.mode()).isInstanceOfSatisfying(ReadMode.Direct.class, direct -> {
                 assertThat(direct.offsetAlignmentBytes()).isEqualTo(4096);
                 assertThat(direct.memoryAlignmentBytes()).isBetween(1, 4096);
@@ -88,7 +88,7 @@ final class DirectReadLatencyTest {
         Command.assumeInstalled("tune2fs");
         try (LoopDevice loop =
                 LoopDevice.attach(directory.resolve("disk"), 64L << 20, 512).format()) {
-            // given: an ext4 that journals data cannot read or write directly
+            // given: ext4 with data journaling does not support direct I/O
             Command.outputOf("tune2fs", "-o", "journal_data", loop.node().toString());
             try (ScratchMount disk = ScratchMount.ofDevice(loop.node(), directory.resolve("place"))) {
                 // when
@@ -107,7 +107,8 @@ final class DirectReadLatencyTest {
 
     @Test
     void shouldFallBackWhereTheKernelRefusesToOpenDirectly() throws Exception {
-        // given: ramfs has no direct I/O; it does not count space either, so the whole probe would refuse it before
+        // given: ramfs has no direct I/O. It reports no free space either, which the probe would refuse first, so test
+        // DirectFile alone
         final Path place = directory.resolve("place");
         try (ScratchMount ram = ScratchMount.of("ramfs", "mode=700", place)) {
             try (DirectFile file = DirectFile.create(ram.mountPoint())) {
@@ -123,7 +124,7 @@ final class DirectReadLatencyTest {
 
     @Test
     void shouldEndAtItsTimeWithWhatItHas() {
-        // when: on a busy disk the time may be over before its file is written
+        // when: retry with longer limits, because a busy disk may time out before the test file is written
         Reading<LatencyReport> reading;
         long limitNs = TimeUnit.SECONDS.toNanos(1);
         do {
@@ -151,7 +152,7 @@ final class DirectReadLatencyTest {
 
     @Test
     void shouldEndWhenCancelledBetweenTwoReads() {
-        // given: one question before the write, one before each read
+        // given: cancellation is checked once before the write, and once before each read
         final AtomicInteger questions = new AtomicInteger();
 
         // when
@@ -223,7 +224,7 @@ final class DirectReadLatencyTest {
                 Command.outputOf("fsfreeze", "--unfreeze", disk.mountPoint().toString());
             }
 
-            // and then it notices that it is over, and can be asked again
+            // once the disk is unfrozen, the hung run ends and the probe works again
             Reading<LatencyReport> again = probe.run();
             final long deadlineNs = System.nanoTime() + GENEROUS_NS;
             while (isStillAtWork(again) && System.nanoTime() < deadlineNs) {
@@ -235,7 +236,9 @@ final class DirectReadLatencyTest {
         }
     }
 
-    /** Then it holds a file open there, and the file system cannot be unmounted. */
+    /**
+     * Returns whether a run is still in progress. Such a run holds a file open, so the file system cannot be unmounted.
+     */
     private static boolean isStillAtWork(final Reading<LatencyReport> reading) {
         final String why = reading.whyUnavailable().orElse("");
         return why.contains("an earlier question") || why.contains("no answer within");
@@ -316,7 +319,7 @@ final class DirectReadLatencyTest {
         }
     }
 
-    // Documentation/block/stat.rst: 0 reads made, 6 sectors of 512 bytes written
+    // See Documentation/block/stat.rst: field 0 counts completed reads, field 6 written sectors of 512 bytes.
     private static long readsOf(final LoopDevice loop) throws IOException {
         return stat(loop, 0);
     }

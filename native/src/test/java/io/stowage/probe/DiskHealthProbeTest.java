@@ -20,7 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The values that recorded drives must give are those that {@code nvme} and {@code smartctl} read from the same pages. */
+/**
+ * Tests SMART parsing against recorded drive responses. The expected values are those that {@code nvme} and
+ * {@code smartctl} read from the same pages.
+ */
 @Timeout(120)
 final class DiskHealthProbeTest {
     private static final long GENEROUS_NS = TimeUnit.MINUTES.toNanos(1);
@@ -245,7 +248,7 @@ final class DiskHealthProbeTest {
         assertThat(both.get(0).report().whyUnavailable().orElseThrow()).contains("still no answer");
         assertThat(both.get(1).report()).isInstanceOf(Reading.Measured.class);
 
-        // and once it answers, it is asked again
+        // once the drive responds, it is queried again
         answer.release(Integer.MAX_VALUE);
         Waiting.until(disk -> disk.report() instanceof Reading.Measured, () -> probe.of("nvme0n1"));
         assertThat(drives.sent).filteredOn("nvme0n1 IDENTIFY"::equals).hasSize(2);

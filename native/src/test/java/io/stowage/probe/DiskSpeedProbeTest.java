@@ -60,7 +60,7 @@ final class DiskSpeedProbeTest {
                 assertThat((double) result.bytesPerSecond() * result.elapsedNs() / 1e9)
                         .isBetween(0.99 * FILE_BYTES, 1.01 * FILE_BYTES);
             });
-            // Nothing is served from the page cache. The file system adds a little of its own.
+            // Nothing is served from the page cache. The file system adds some metadata I/O.
             assertThat(bytesAt(loop, 2) - readBefore).isGreaterThanOrEqualTo(3 * FILE_BYTES);
             assertThat(bytesAt(loop, 6) - writtenBefore).isGreaterThanOrEqualTo(3 * FILE_BYTES);
         }
@@ -75,7 +75,7 @@ final class DiskSpeedProbeTest {
         assertThat(report.results()).extracting(Result::requestCount).containsOnly(1L);
     }
 
-    /** A file that has a name for a moment stays behind if the process is killed in that moment. */
+    /** A file that is linked even briefly would be left behind if the process were killed at that moment. */
     @Test
     void shouldNeverGiveItsFileAName() throws Exception {
         try (ScratchMount memory = ScratchMount.of("tmpfs", "size=16m", directory.resolve("place"));
@@ -95,7 +95,7 @@ final class DiskSpeedProbeTest {
         try (LoopDevice loop = LoopDevice.attach(directory.resolve("disk"), 512L << 20, SECTOR_BYTES)
                         .format();
                 ScratchMount mount = ScratchMount.ofDevice(loop.node(), directory.resolve("place"))) {
-            // given: room for eight files, but not a twentieth of the disk
+            // given: enough free space for eight test files, but less than 5 % of the disk
             final Path filler = Files.createFile(mount.mountPoint().resolve("filler"));
             assertThat(Preallocation.extend(filler, Files.getFileStore(filler).getUsableSpace() - 8 * FILE_BYTES))
                     .isInstanceOf(Reading.Measured.class);
@@ -115,7 +115,7 @@ final class DiskSpeedProbeTest {
         final DiskSpeedProbe probe = probe(engine, GENEROUS_NS);
         try (LoopDevice loop = disk();
                 ScratchMount mount = ScratchMount.ofDevice(loop.node(), directory.resolve("place"))) {
-            // given: the file system's tables are in memory, and the disk shrinks to nothing
+            // given: the file system's metadata is cached, and the disk shrinks to zero bytes
             measured(probe(engine, 0), mount.mountPoint());
             try (RandomAccessFile backing =
                     new RandomAccessFile(directory.resolve("disk").toFile(), "rw")) {
@@ -156,7 +156,7 @@ final class DiskSpeedProbeTest {
                 OpenFile file = OpenFile.open(path, OpenFlags.READ_ONLY);
                 IoUring ring = IoUring.open(2)) {
             final MemorySegment bytes = arena.allocate(2);
-            // More often than the ring has places.
+            // Submit more requests than the ring has entries, so that it wraps.
             for (int offset = 0; offset < 4; offset++) {
                 ring.addRead(file, bytes.asSlice(0, 1), offset, 7);
                 ring.addWrite(file, bytes.asSlice(1, 1), 0, 8);
@@ -187,14 +187,14 @@ final class DiskSpeedProbeTest {
 
     private static DiskSpeedProbe probe(final String engine, final long workloadLimitNs) throws IOException {
         if (engine.equals(DiskSpeedReport.PREAD)) {
-            // No kernel makes a ring without places.
+            // Every kernel refuses a ring with zero entries, which forces the fallback to pread.
             return new DiskSpeedProbe(FILE_BYTES, workloadLimitNs, GENEROUS_NS, () -> IoUring.open(0));
         }
         assumeIoUring();
         return new DiskSpeedProbe(FILE_BYTES, workloadLimitNs, GENEROUS_NS);
     }
 
-    /** Skips only if the kernel refuses to make a ring; any other failure is a fault of ours. */
+    /** Skips the test if the kernel forbids or lacks io_uring. Any other failure is a bug and is rethrown. */
     private static void assumeIoUring() throws IOException {
         try {
             IoUring.open(1).close();
@@ -209,7 +209,7 @@ final class DiskSpeedProbeTest {
         return reading.toOptional().orElseThrow(() -> new AssertionError(reading));
     }
 
-    /** A count of sectors in the kernel's statistics of a device, as bytes. */
+    /** Returns a sector counter from the device's {@code stat} file, converted to bytes. */
     private static long bytesAt(final LoopDevice loop, final int field) throws IOException {
         final String line = Files.readString(Path.of("/sys/block", loop.name(), "stat"));
         return Long.parseLong(line.strip().split("\\s+", -1)[field]) * SECTOR_BYTES;

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The trees are as Linux 6.1 shows them; {@code .ci/disks} compares real ones with {@code lsblk}. */
+/**
+ * Tests finding the physical disks behind stacked block devices. The fake sysfs trees follow Linux 6.1;
+ * {@code .ci/disks} compares real ones with {@code lsblk}.
+ */
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
 final class DiskStackTest {

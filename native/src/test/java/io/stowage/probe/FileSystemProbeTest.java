@@ -21,7 +21,7 @@ import oshi.software.os.OSFileStore;
 @Timeout(300)
 final class FileSystemProbeTest {
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(30);
-    // Others write to this machine's disks between two looks.
+    // Other processes may write to this machine's disks between two measurements.
     private static final long DRIFT_BYTES = 4L << 30;
 
     private final FileSystemProbe probe = new FileSystemProbe(KernelRoots.live(), LIMIT_NS);

@@ -3,13 +3,13 @@ package io.stowage.probe;
 import java.io.IOException;
 
 /**
- * Two hosts and the cable between them, each in a {@link NetworkNamespace} of its own.
+ * Two simulated hosts, each a {@link NetworkNamespace}, connected by a veth pair.
  *
- * @param here has the card {@code near} with 10.0.0.1
- * @param there has the card {@code far} with 10.0.0.2
+ * @param here the host with the interface {@code near}, 10.0.0.1
+ * @param there the host with the interface {@code far}, 10.0.0.2
  */
 record HostPair(NetworkNamespace here, NetworkNamespace there) implements AutoCloseable {
-    /** Makes them; skips the test where that is not possible. */
+    /** Creates and connects the hosts. Skips the test if network namespaces are unavailable. */
     static HostPair connect() throws IOException {
         final HostPair pair = new HostPair(NetworkNamespace.create(), NetworkNamespace.create());
         try {
@@ -17,7 +17,7 @@ record HostPair(NetworkNamespace here, NetworkNamespace there) implements AutoCl
                     + " netns " + pair.there.name());
             pair.here.ip("addr add 10.0.0.1/24 dev near");
             pair.there.ip("addr add 10.0.0.2/24 dev far");
-            // No addresses that appear by themselves.
+            // Disable automatic IPv6 link-local addresses.
             pair.here.ip("link set near addrgenmode none up");
             pair.there.ip("link set far addrgenmode none up");
             return pair;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A real block device over a file, for one test. Skips the test where loop devices cannot be had. */
+/** A loop device for one test. Creating one skips the test if loop devices are unavailable. */
 record LoopDevice(Path node) implements AutoCloseable {
     /** Attaches a new sparse file to a free loop device. */
     static LoopDevice attach(final Path file, final long sizeBytes, final int sectorBytes, final String... options)
@@ -26,14 +26,14 @@ record LoopDevice(Path node) implements AutoCloseable {
         return new LoopDevice(Path.of(ended.output()));
     }
 
-    /** Puts an ext4 on it. */
+    /** Formats the device with ext4. */
     LoopDevice format() throws Exception {
         Command.assumeInstalled("mkfs.ext4");
         Command.outputOf("mkfs.ext4", "-q", "-F", node.toString());
         return this;
     }
 
-    /** The kernel's name. */
+    /** Returns the kernel's name for the device, such as {@code loop0}. */
     String name() {
         return String.valueOf(node.getFileName());
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Network cards that this machine need not have, from the answers of a kernel that had them. */
+/** Tests the network probe against recorded kernel responses, to cover network cards that the test machine may lack. */
 @Timeout(300)
 final class NetworkFixtureTest {
     private static final String MAC = "52:54:00:00:00:10";
@@ -89,7 +89,7 @@ final class NetworkFixtureTest {
 
     @Test
     void shouldListTheCardsWhereADriverHangs() throws IOException {
-        // given: one that never answers, and a caller who then gives up
+        // given: one card's driver hangs, and the caller is then interrupted
         final RecordedNetwork recorded = RecordedNetwork.of("bond-of-two.txt");
         final Thread caller = Thread.currentThread();
         final CountDownLatch end = new CountDownLatch(1);

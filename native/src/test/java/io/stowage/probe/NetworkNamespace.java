@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A network of its own for one test, with no way out: cards and packets there touch nothing else on this machine. Skips
- * the test where it cannot be had.
+ * An isolated network namespace for one test, so that its interfaces and packets affect nothing else on the machine.
+ * Creating one skips the test if namespaces are unavailable.
  */
 record NetworkNamespace(String name) implements AutoCloseable {
     private static final AtomicInteger NEXT = new AtomicInteger();
@@ -27,19 +27,19 @@ record NetworkNamespace(String name) implements AutoCloseable {
         return new NetworkNamespace(name);
     }
 
-    /** Runs {@code ip} there. */
+    /** Runs {@code ip} in the namespace and returns its output. */
     String ip(final String arguments) throws IOException {
         return run("ip " + arguments);
     }
 
-    /** Runs a program there that must succeed. */
+    /** Runs a program in the namespace, asserts that it succeeds, and returns its output. */
     String run(final String line) throws IOException {
         final List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", name));
         command.addAll(List.of(line.split(" ", -1)));
         return Command.outputOf(command.toArray(new String[0]));
     }
 
-    /** Calls something in a thread that sees this network; sockets opened there stay in it. */
+    /** Runs a task on a new thread inside the namespace. Sockets that the task opens stay in the namespace. */
     <T> T call(final Callable<T> callable) throws Exception {
         final FutureTask<T> task = new FutureTask<>(() -> {
             NamespaceEntry.enter(name);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Cards made for the test, compared with what {@code ip} and {@code ethtool} say of them. */
+/** Creates virtual network interfaces and compares the probe's readings with {@code ip} and {@code ethtool}. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
 final class NetworkProbeTest {
@@ -141,7 +141,7 @@ final class NetworkProbeTest {
 
     @Test
     void shouldTellDropsASecond() throws Exception {
-        // given: the other end takes no packets as long as these
+        // given: the packets exceed the peer's MTU, so they are dropped
         there().ip("link set far mtu 1000");
         here().ip("neigh add 10.0.0.2 lladdr 02:00:00:00:00:02 dev near");
         final NetworkCardReport earlier = card("near");

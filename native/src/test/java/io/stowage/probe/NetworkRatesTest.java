@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Counters of real cards run out, and start again. */
+/** Tests the rate calculation, including counters that wrap around or are reset. */
 final class NetworkRatesTest {
     private static final long TEN_SECONDS_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long NARROW = 1L << 32;
@@ -46,7 +46,7 @@ final class NetworkRatesTest {
 
     @Test
     void shouldNotTakeASmallCounterForOneThatRanOut() {
-        // A driver that clears its count of errors alone.
+        // A driver that resets only its error counter.
         assertThat(rate(new NetworkTraffic(1_000, 100, 50, 0), new NetworkTraffic(1_000, 100, 20, 0)))
                 .isEqualTo(new Rate(0, 0, 2, 0));
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two hosts with a network of their own between them, in which the kernel drops packets. */
+/** Tests the path probe between two network namespaces, where the kernel drops packets. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(300)
 final class PathProbeNetworkTest {
@@ -64,14 +64,17 @@ final class PathProbeNetworkTest {
         }
     }
 
-    /** Sends packets by a clock of its own, and waits for as many answers as there must be. */
+    /**
+     * Sends {@code packetCount} probes using a simulated clock, waits for {@code answerCount} replies, and lets the
+     * rest time out.
+     */
     private static PathReport measure(final HostPair hosts, final int packetCount, final int answerCount)
             throws Exception {
         final InetSocketAddress peer = new InetSocketAddress("10.0.0.2", 9000);
         final PathProbe.Context context = new PathProbe.Context()
                 .localAddress(new InetSocketAddress("10.0.0.1", 0))
                 .intervalNs(INTERVAL_NS)
-                // Until all are sent, none is overdue.
+                // Long enough that no packet times out before all are sent.
                 .answerLimitNs(packetCount * INTERVAL_NS);
         try (EchoResponder responder = hosts.there().call(() -> EchoResponder.listen(peer));
                 PathProbe probe = hosts.here().call(context::conclude)) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Paths on loopback, by a clock that only the test moves. */
+/** Tests the path probe over loopback, with a simulated clock. */
 @Timeout(300)
 final class PathProbeTest {
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -69,7 +69,7 @@ final class PathProbeTest {
         final DatagramChannel peer = channel();
         probe.peers(List.of(address(peer)));
 
-        // when: it drops each fourth packet
+        // when: the peer drops every fourth packet
         for (int i = 0; i < 40; i++) {
             assertThat(probe.poll(nowNs)).isOne();
             final ByteBuffer packet = ByteBuffer.allocate(EchoLayout.SIZE_BYTES);
@@ -90,7 +90,7 @@ final class PathProbeTest {
 
     @Test
     void shouldForgetALossThatLeftTheWindow() throws Exception {
-        // given: nobody listens
+        // given: the peer is not listening
         final EchoResponder gone = responder();
         final InetSocketAddress address = gone.address();
         gone.close();
@@ -113,7 +113,7 @@ final class PathProbeTest {
         assertThat(only()).isEqualTo(new PathReport(address, WINDOW_COUNT, Reading.measured(0), Reading.measured(MS)));
     }
 
-    /** As long as a restart takes: its path was never poor. */
+    /** Packets that go unanswered while a peer restarts do not indicate a lossy path. */
     @Test
     void shouldForgetWhatAPeerLeftUnansweredWhileItWasAway() throws Exception {
         // given
@@ -268,7 +268,7 @@ final class PathProbeTest {
                 .hasMessage("node-7/<unresolved>:1 has no IP address; look it up first");
     }
 
-    /** One packet there and back; the next one is due when it returns. */
+    /** Completes one round trip, then advances the clock to when the next packet is due. */
     private void exchange(final EchoResponder peer, final int roundTripMs) throws Exception {
         assertThat(probe.poll(nowNs)).isOne();
         answer(peer);

@@ -5,11 +5,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Prints one line for each thing a probe found; run in a JVM of its own, under other conditions than the tests'. */
+/**
+ * Runs the probes and prints one {@code name=value} line for each reading. {@code ChildJvmTest} starts it in a JVM with
+ * other options or privileges.
+ */
 final class ProbeProgram {
     private ProbeProgram() {}
 
-    /** However busy the machine is, everything is asked. */
+    /** Returns a probe whose time limits are long enough that no reading is skipped on a busy machine. */
     private static NodeProbe patientProbe() {
         final long limitNs = TimeUnit.MINUTES.toNanos(1);
         return new NodeProbe.Context()
@@ -18,8 +21,8 @@ final class ProbeProgram {
                 .conclude();
     }
 
-    /** Probes and prints. */
-    @SuppressWarnings("SystemOut") // A program's output is how its parent sees what it found.
+    /** Probes this machine and the directory given as the first argument. */
+    @SuppressWarnings("SystemOut") // The parent test reads the results from standard output.
     public static void main(final String[] arguments) {
         final Path directory = Path.of(arguments[0]);
         final NodeReport report = patientProbe().probe();

@@ -14,9 +14,12 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Answers as the drives in the guest of {@code .ci/disks} did: the files are its {@code *.commands}. */
+/**
+ * Replays drive responses that were recorded in the virtual machine of {@code .ci/disks}. The resource files are that
+ * script's {@code *.commands} output.
+ */
 class RecordedDrives extends DriveCommands {
-    /** What was sent, as in {@code sda IDENTIFY}. */
+    /** The commands sent so far, such as {@code sda IDENTIFY}. */
     final List<String> sent = new CopyOnWriteArrayList<>();
 
     private final Map<String, byte[]> answers = new ConcurrentHashMap<>();
@@ -30,13 +33,13 @@ class RecordedDrives extends DriveCommands {
         }
     }
 
-    /** Lets a disk answer something else. */
+    /** Replaces a disk's response to a command. */
     final RecordedDrives with(final String disk, final AtaCommand command, final String hex) {
         answers.put(disk + '.' + nameOf(command), HexFormat.of().parseHex(hex));
         return this;
     }
 
-    /** Lets a disk refuse a command. */
+    /** Makes a disk refuse a command. */
     RecordedDrives without(final String disk, final AtaCommand command) {
         answers.remove(disk + '.' + nameOf(command));
         return this;
@@ -50,7 +53,7 @@ class RecordedDrives extends DriveCommands {
         return this;
     }
 
-    /** Changes a byte of a page, and its checksum with it. */
+    /** Changes one byte of an ATA response page, and adjusts the page's checksum. */
     final RecordedDrives with(final String disk, final AtaCommand command, final int offset, final int value) {
         final String name = disk + '.' + nameOf(command);
         final byte[] page = Arrays.copyOf(Objects.requireNonNull(answers.get(name)), 512);

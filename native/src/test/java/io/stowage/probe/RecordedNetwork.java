@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 
-/** A machine whose kernel's answers stand in a file, each a line of its name and its bytes. */
+/** Replays netlink and ethtool responses from a file. Each line holds a response's name and its bytes in hex. */
 record RecordedNetwork(List<String> lines) implements NetworkKernel {
     static RecordedNetwork of(final String resource) throws IOException {
         try (InputStream file =

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** A file system mounted for one test, unmounted at its end. Skips the test where mounting is not allowed. */
 record ScratchMount(Path mountPoint) implements AutoCloseable {
-    /** Mounts a file system that needs no device, as tmpfs. */
+    /** Mounts a file system that needs no device, such as tmpfs. */
     static ScratchMount of(final String type, final String options, final Path mountPoint) throws Exception {
         return mount(mountPoint, "-t", type, "-o", options, "stowage-test");
     }
@@ -20,7 +20,7 @@ record ScratchMount(Path mountPoint) implements AutoCloseable {
         return mount(mountPoint, device.toString());
     }
 
-    /** Shows a directory at a second place. */
+    /** Bind-mounts a directory. */
     static ScratchMount ofDirectory(final Path directory, final Path mountPoint) throws Exception {
         return mount(mountPoint, "--bind", directory.toString());
     }

@@ -4,14 +4,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A small sysfs on disk, with the files and links that the kernel of a given machine showed. */
+/** Builds a fake sysfs tree in an ordinary directory. */
 record SysfsTree(Path root) {
-    /** The roots to probe it with: no procfs, and device nodes as the test makes them. */
+    /**
+     * Returns the kernel roots that point a probe at this tree. Its {@code proc} and {@code dev} exist only if the test
+     * creates them.
+     */
     KernelRoots roots() {
         return new KernelRoots(root.resolve("proc"), root.resolve("sys"), root.resolve("dev"));
     }
 
-    /** Writes a file below {@code sys}, with the line end that the kernel puts. */
+    /** Writes a file below {@code sys}, with a trailing newline as in the real sysfs. */
     SysfsTree file(final String path, final String content) throws IOException {
         final Path file = root.resolve("sys").resolve(path);
         Files.createDirectories(file.getParent());
@@ -19,7 +22,7 @@ record SysfsTree(Path root) {
         return this;
     }
 
-    /** Makes a link below {@code sys}; its target need not be there. */
+    /** Creates a symbolic link below {@code sys}. Its target need not exist. */
     SysfsTree link(final String path, final String target) throws IOException {
         final Path link = root.resolve("sys").resolve(path);
         Files.createDirectories(link.getParent());

@@ -6,17 +6,17 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
-/** Waits for what another thread or the kernel does, until the test's time is over. */
+/** Polls for a result of another thread or the kernel, until the test times out. */
 final class Waiting {
     private static final long PAUSE_NS = 100_000;
 
     private Waiting() {}
 
-    /** Asks again and again until the answer is the wanted one. */
+    /** Calls {@code question} repeatedly, and returns the first result that satisfies {@code wanted}. */
     static <T> T until(final Predicate<T> wanted, final Callable<T> question) throws Exception {
         T answer = question.call();
         while (!wanted.test(answer)) {
-            // How JUnit ends a test whose time is over.
+            // JUnit interrupts a test that has timed out.
             assertThat(Thread.interrupted())
                     .as("still %s at the end of the test's time", answer)
                     .isFalse();

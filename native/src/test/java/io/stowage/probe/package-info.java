@@ -1,4 +1,7 @@
-/** Tests of the probes against independent sources on the same machine; what a machine lacks is skipped by name. */
+/**
+ * Tests of the probes against independent tools on the same machine. A test is skipped, with the reason, if the machine
+ * lacks something it needs.
+ */
 @NullMarked
 package io.stowage.probe;
 

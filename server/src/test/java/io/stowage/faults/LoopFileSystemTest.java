@@ -11,7 +11,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whoever makes a namespace of mounts, as {@code ip netns exec} does, has all file systems of the machine in it for as long as it lives. */
+/**
+ * Tests that a loop file system can be remounted after a simulated power loss while another mount namespace still holds
+ * it. Any new mount namespace, such as that of {@code ip netns exec}, keeps all of the machine's mounts for its
+ * lifetime.
+ */
 class LoopFileSystemTest {
     private static final long DISK_BYTES = 512L << 20;
 

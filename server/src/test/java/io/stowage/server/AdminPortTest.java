@@ -39,10 +39,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a server tells over HTTP. */
+/** Tests the admin listener's HTTP endpoints: metrics, readiness, liveness and version. */
 @Timeout(300)
 class AdminPortTest {
-    /** Have tests of their own, for they take a small disk, a cluster, or many requests at once. */
+    /** Counters that other tests cover, because they need a small disk, a cluster, or many concurrent requests. */
     private static final Set<ServerCounter> ELSEWHERE = EnumSet.of(
             ServerCounter.DISK_FULL,
             ServerCounter.ERRORS,
@@ -74,7 +74,8 @@ class AdminPortTest {
             // given
             final Map<String, Double> before = metrics(server);
 
-            // when: commands, queries, nonsense by stream and by datagram, a stranger, a client that never listens
+            // when: commands, queries, a malformed frame and datagram, a wrong secret, and a client that never reads
+            // its replies
             client.send(client.frames.registerNode("10.0.0.1", "n1"));
             client.send(client.frames.bare(9_999, 0, 8, 64));
             client.send(client.frames.handOver(0));
@@ -151,7 +152,7 @@ class AdminPortTest {
         }
     }
 
-    /** In this order where native histograms are wanted. */
+    /** Uses the Accept header that Prometheus sends when native histograms are enabled. */
     @Test
     void shouldAnswerWhateverPrometheusAsksFor() {
         try (StandaloneServer server = StandaloneServer.launch(context())) {

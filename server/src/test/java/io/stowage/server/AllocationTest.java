@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The loop on the test's own thread, so that its garbage can be counted, without that of client and driver. */
+/**
+ * Checks that the server loop allocates no heap memory per request. The loop runs on the test's thread, so that
+ * allocations by the client and the driver can be excluded.
+ */
 @Timeout(300)
 class AllocationTest {
     private static final int WARM_UP = 100_000;
@@ -32,7 +35,8 @@ class AllocationTest {
         final StandaloneServer.Context ctx =
                 TestServers.context(directory).useAgentInvoker(true).tickIntervalMs(TimeUnit.HOURS.toMillis(1));
         ctx.journal().cycleBytes(512 << 20);
-        // A microsecond a look: how often the slow tick comes does not depend on how fast the machine is.
+        // The clock advances 1 microsecond per read, so the number of slow ticks does not depend on the machine's
+        // speed.
         ctx.nanoClock(() -> nowNs += 1_000);
         try (StandaloneServer server = StandaloneServer.launch(ctx);
                 RawClient client =
@@ -44,7 +48,8 @@ class AllocationTest {
 
             final long bytes = exchange(client, invoker, command, query, MEASURED);
 
-            // Free space is looked at twice a second, which makes some small objects: a bound far below one a command.
+            // The free-space check allocates a few small objects twice a second, so the bound is not zero, but far
+            // below one object per request.
             assertThat((double) bytes / MEASURED)
                     .as("bytes of garbage a request")
                     .isLessThan(1.0);
@@ -52,7 +57,7 @@ class AllocationTest {
         }
     }
 
-    /** Sends requests one by one; gives back the bytes that the server's turns allocated. */
+    /** Sends {@code count} requests, and returns the heap bytes that the server loop allocated to serve them. */
     private static long exchange(
             final RawClient client,
             final AgentInvoker invoker,

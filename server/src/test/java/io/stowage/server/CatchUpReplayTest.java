@@ -46,7 +46,10 @@ class CatchUpReplayTest {
         }
     }
 
-    /** With the channels of a follower and of the leader's replay. A second subscriber stands for the follower's archive. */
+    /**
+     * Returns the service's image of a replay that was revoked with one entry unread. The channels match those of a
+     * follower and of the leader's replay, and a second subscriber plays the follower's archive.
+     */
     private static Image revokedWithOneUnreadEntry(final Aeron aeron, final int stream) {
         final String channel = "aeron:udp?control-mode=manual|tags=" + stream;
         final Subscription archive = aeron.addSubscription(channel, stream);

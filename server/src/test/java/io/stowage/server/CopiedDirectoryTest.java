@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A copy of the data directory that is put back knows nothing of the chunks that joined since: their ids are theirs. */
+/**
+ * Tests that a server started from a restored copy of its data directory does not reuse chunk IDs that may have been
+ * assigned after the copy was made.
+ */
 @Timeout(300)
 class CopiedDirectoryTest {
     private static final int FAR_ABOVE = 1_000_000;
@@ -97,7 +100,10 @@ class CopiedDirectoryTest {
         assertThat(registerAt(directory, 0, 2)).as("of the original").isEqualTo(2);
     }
 
-    /** As {@code rsync --inplace --delete} does: files keep their inodes, and those that are the same are not touched. */
+    /**
+     * Restores a copy like {@code rsync --inplace --delete}: the mark file keeps its inode, and the unchanged stamp
+     * file is not touched.
+     */
     private static void restoreInPlace(final Path copy, final Path directory) throws IOException {
         for (final String name : List.of("journal", "snapshots")) {
             IoUtil.delete(directory.resolve(name).toFile(), false);

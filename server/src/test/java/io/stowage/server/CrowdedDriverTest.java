@@ -44,7 +44,7 @@ class CrowdedDriverTest {
                 endpoint = subscription.resolvedEndpoint();
             }
 
-            // given: a heartbeat of an unknown stream, and behind it what is counted as no frame at all
+            // given: a heartbeat of an unknown stream, followed by invalid packets
             final int port = HostPort.parse(endpoint).port();
             try (DatagramSocket socket = new DatagramSocket()) {
                 send(socket, heartbeat(), port);
@@ -75,15 +75,15 @@ class CrowdedDriverTest {
         final ByteBuffer datagram = ByteBuffer.wrap(heartbeat());
         header.wrap(datagram);
 
-        // a second after the last frame one in ten is sent
+        // after one idle second, only one heartbeat in ten is sent
         assertThat(sent(heartbeats, datagram, 10)).isEqualTo(10);
         assertThat(sent(heartbeats, datagram, 100)).isEqualTo(10);
 
-        // behind another frame, all are sent again
+        // after a new data frame, all heartbeats are sent again
         header.termOffset(64);
         assertThat(sent(heartbeats, datagram, 10)).isEqualTo(10);
 
-        // and always that which ends the stream
+        // end-of-stream heartbeats are always sent
         assertThat(sent(heartbeats, datagram, 5)).isZero();
         header.flags(DataHeaderFlyweight.BEGIN_END_AND_EOS_FLAGS);
         assertThat(sent(heartbeats, datagram, 5)).isEqualTo(5);

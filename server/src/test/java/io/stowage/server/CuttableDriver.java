@@ -9,14 +9,17 @@ import io.aeron.driver.ext.LossGenerator;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** A media driver of clients whose network can fall silent. It waits for what the other end says for longer than that one is tried. */
+/**
+ * A client-side media driver that can drop all of its UDP traffic, to simulate a network outage. Its image liveness
+ * timeout is long, so that only the server's timeouts are tested.
+ */
 public final class CuttableDriver implements AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(5);
 
     private final MediaDriver driver;
     private volatile boolean isCut;
 
-    /** Starts it. */
+    /** Launches the driver. */
     public CuttableDriver() {
         final LossGenerator loss = (address, buffer, length) -> isCut;
         driver = MediaDriver.launch(new MediaDriver.Context()
@@ -33,12 +36,12 @@ public final class CuttableDriver implements AutoCloseable {
                         new DebugReceiveChannelEndpoint(channel, dispatcher, status, context, loss, loss)));
     }
 
-    /** {@return where it is} */
+    /** {@return the driver's Aeron directory} */
     public String aeronDirectoryName() {
         return driver.aeronDirectoryName();
     }
 
-    /** Nothing comes or goes for so long. */
+    /** Drops all packets in both directions for the given time, and blocks until it has passed. */
     public void cut(final long silenceNs) {
         isCut = true;
         final long endNs = System.nanoTime() + silenceNs;

@@ -4,17 +4,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What became of damage, by the region of the file that it hit; a table for people. */
+/** Counts the outcomes of injected corruption by file region, and prints them as a Markdown table. */
 final class DamageTable {
-    /** What a start made of a damaged file. */
+    /** The outcome of starting a server with a damaged file. */
     enum Fate {
-        /** It was refused, with a message. */
+        /** Startup was refused with a message. */
         REFUSED,
-        /** It was cut off as a torn tail, with a message. */
+        /** The journal was truncated as if its tail were torn. */
         CUT,
-        /** A snapshot was left out, with a warning; the state is the same. */
+        /** The snapshot was skipped with a warning, and the state is unchanged. */
         LEFT_OUT,
-        /** Nobody reads that byte: state and count are the same. */
+        /** The damage had no effect on the state or the command count. */
         HARMLESS
     }
 

@@ -21,7 +21,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The data directory of a real server as a kill would leave it, in memory, to be damaged and started on again and again. */
+/**
+ * An in-memory copy of a real server's data directory, so that tests can repeatedly restore it with damage and start
+ * from it.
+ */
 final class DataImage {
     /** Small tables, so that a thousand starts take no more than seconds. */
     static final Limits LIMITS = new Limits(64, 64, 4, 64, 4, 256, 64, 256);
@@ -30,10 +33,13 @@ final class DataImage {
 
     private final Map<Path, byte[]> files = new TreeMap<>();
 
-    /** What a start found. */
+    /** The state that a startup recovered, and its warnings. */
     record Start(long position, long commands, long stateHash, List<String> warnings) {}
 
-    /** Lets a server take nodes and chunks, and takes a copy while it runs, or of what it left when it was stopped. */
+    /**
+     * Runs a server, registers nodes and chunks, and copies its directory: after a clean shutdown if {@code isStopped},
+     * otherwise while it runs, as a kill would leave it.
+     */
     static DataImage of(final Path directory, final int nodes, final boolean isStopped) throws IOException {
         final DataImage image = new DataImage();
         final StandaloneServer.Context context = TestServers.context(directory)
@@ -60,7 +66,7 @@ final class DataImage {
         return image;
     }
 
-    /** All files, relative to the directory. */
+    /** Returns the paths of all files, relative to the data directory. */
     List<Path> files() {
         return List.copyOf(files.keySet());
     }
@@ -73,7 +79,9 @@ final class DataImage {
         return Objects.requireNonNull(files.get(file), "a file of the image").clone();
     }
 
-    /** Puts everything into an empty directory, but other bytes into one file. */
+    /**
+     * Replaces the directory with this image, substituting {@code bytes} for the contents of the file {@code changed}.
+     */
     void restore(final Path directory, final Path changed, final byte[] bytes) throws IOException {
         delete(directory);
         for (final Map.Entry<Path, byte[]> file : files.entrySet()) {
@@ -83,7 +91,7 @@ final class DataImage {
         }
     }
 
-    /** The steps of a server's start, up to where it would serve. */
+    /** Runs the recovery steps of a server's startup: opens the journal, loads a snapshot and replays the rest. */
     static Start start(final Path directory) {
         final List<String> warnings = new ArrayList<>();
         try (Journal journal = Journal.open(new Journal.Context().directory(directory))) {

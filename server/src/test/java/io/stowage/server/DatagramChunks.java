@@ -17,22 +17,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
-/** Chunks on nodes of their own, all in this thread. */
+/** A group of chunk clients, each on its own node, all polled by the calling thread. */
 public final class DatagramChunks implements AutoCloseable {
     private static final long TEBIBYTE = 1L << 40;
 
     private final List<ChunkClient> clients = new ArrayList<>();
     private final BitSet acked = new BitSet();
 
-    /** None yet. */
+    /** Creates an empty group. */
     public DatagramChunks() {}
 
-    /** One more. */
+    /** Adds a chunk that starts connecting to the channel with the given secret. */
     public ChunkClient add(final String channel, final byte[] secret) {
         return add(new SessionContext().channel(channel).secret(secret));
     }
 
-    /** One more, on any channel. */
+    /** Adds a chunk that starts connecting with the given session settings, which may name any kind of channel. */
     public ChunkClient add(final SessionContext session) {
         final int number = clients.size();
         final ChunkClient client = ChunkClient.asyncConnect(new ChunkClient.Context()
@@ -51,13 +51,13 @@ public final class DatagramChunks implements AutoCloseable {
         return client;
     }
 
-    /** Waits until each has had an answer to a keepalive of its own from now on. */
+    /** Waits until every chunk has received a new keepalive acknowledgement. */
     public void awaitAcks() {
         acked.clear();
         await(() -> acked.cardinality() == clients.size());
     }
 
-    /** Polls all until something is so. */
+    /** Polls all chunks until the condition holds. Fails after two minutes. */
     public void await(final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
         final IdleStrategy idle = IdleStrategyKind.BACKOFF.create();
@@ -69,7 +69,7 @@ public final class DatagramChunks implements AutoCloseable {
         }
     }
 
-    /** Under which ids they are registered: 0 for those that are not. */
+    /** Returns the chunk IDs, with 0 for a chunk that is not registered yet. */
     public List<Integer> ids() {
         return clients.stream().map(ChunkClient::chunk).toList();
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Chunks that speak in datagrams, by the same client as those with a stream. */
+/** Tests chunks that connect to a standalone server by datagrams, using the ordinary chunk client. */
 @Timeout(300)
 class DatagramTest {
     private static final int CHUNKS = 50;
@@ -60,9 +60,9 @@ class DatagramTest {
             }
         }
 
-        // when: the server is another one
+        // when: the server restarts
         try (StandaloneServer server = launch()) {
-            // then: each opens another session under its id
+            // then: each chunk reconnects with its old ID
             final List<Integer> ids = chunks.ids();
             chunks.awaitAcks();
             assertThat(chunks.ids()).isEqualTo(ids);
@@ -98,7 +98,7 @@ class DatagramTest {
             chunks.awaitAcks();
             final SplittableRandom random = new SplittableRandom(7);
 
-            // when: noise, and messages of the protocol with bytes that are not theirs
+            // when: random bytes, mostly after a plausible message header
             for (int i = 0; i < 5_000; i++) {
                 final byte[] bytes = new byte[random.nextInt(1, 200)];
                 random.nextBytes(bytes);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a small file system in memory, which takes the right to mount: skipped without it. */
+/** Tests a server whose disk fills up, using a small tmpfs. Skipped without permission to mount. */
 @Timeout(300)
 class DiskFullTest {
     private static final int SIZE_BYTES = 24 << 20;

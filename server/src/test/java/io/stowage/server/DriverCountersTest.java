@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A driver has counters for as many sessions as are configured, or says how many it can have. */
+/**
+ * Tests that the driver's counter buffer is sized for the configured sessions, and that too high a limit is refused.
+ */
 class DriverCountersTest {
     private static final int BYTES_OF_A_SESSION = 24 * 128;
 

@@ -22,24 +22,30 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real journal and a real snapshot, damaged at every offset and cut at every length, one damage at a time, and the steps of a
- * server's start after each: it is refused, cut with a message, left out with a warning, or changes nothing at all.
+ * Flips bits in a real journal and snapshot and truncates them, one fault at a time, and runs startup recovery after
+ * each. Recovery must refuse to start, truncate the journal, skip the snapshot with a warning, or reach the same state.
  */
 @Timeout(900)
 @Tag("sized")
 @Tag("slow")
 class FlippedByteTest {
-    /** {@code -Dtests.faults.every-byte=true}: a longer journal, and all of what was set aside for more. */
+    /**
+     * With {@code -Dtests.faults.every-byte=true}, uses a longer journal and damages every byte, including preallocated
+     * space.
+     */
     private static final boolean IS_LONG = Boolean.getBoolean("tests.faults.every-byte");
 
     private static final int NODES = IS_LONG ? 12 : 4;
-    /** Of the zeros that are set aside for more, one in so many is looked at. */
+    /** The distance between damaged bytes in preallocated, unwritten space. */
     private static final int UNWRITTEN_STEP = IS_LONG ? 1 : 331;
 
-    /** One damaged snapshot in so many is given to all of a start; the others to what chooses snapshots. */
+    /**
+     * Damaged snapshots get a full startup at offsets that are a multiple of this. The others only go through the
+     * snapshot store.
+     */
     private static final int WHOLE_START_STEP = IS_LONG ? 1 : 61;
 
-    /** Of the bytes in use one in so many is damaged. */
+    /** The distance between damaged bytes in the written part of a file. */
     private static final int STEP = IS_LONG || Boolean.getBoolean("tests.long") ? 1 : 13;
 
     private static final Path MEMORY = Path.of("/dev/shm");
@@ -51,7 +57,7 @@ class FlippedByteTest {
 
     @BeforeEach
     void chooseDirectory() throws IOException {
-        // Each start forces what it cuts: in memory that costs nothing.
+        // Each startup syncs the file that it truncates, which is free on tmpfs.
         directory = Files.isWritable(MEMORY)
                 ? Files.createTempDirectory(MEMORY, "stowage-flipped-")
                 : scratch.resolve("dir");
@@ -101,7 +107,8 @@ class FlippedByteTest {
 
         for (int length = 0; length <= regions.usedEnd(); length += STEP) {
             final DataImage.Start found = start(image, file, Arrays.copyOf(good, length));
-            // A file that ends between two batches is a shorter journal: only the mark of an orderly stop could tell.
+            // A file that ends between two batches is a valid, shorter journal. Only the mark file of a clean shutdown
+            // could reveal the loss.
             assertThat(found.stateHash())
                     .as("cut to %s bytes", length)
                     .isEqualTo(Objects.requireNonNull(
@@ -213,7 +220,7 @@ class FlippedByteTest {
         return DataImage.start(directory);
     }
 
-    /** The state after each batch of the newest file, and after none of them, by position. */
+    /** Returns the state at each batch boundary of the newest journal file, keyed by log position. */
     private Map<Long, DataImage.Start> prefixes(final DataImage image) throws IOException {
         final Map<Long, DataImage.Start> prefixes = new HashMap<>();
         final List<Path> cycles = image.cycles();

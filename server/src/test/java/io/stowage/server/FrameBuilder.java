@@ -27,7 +27,7 @@ import java.util.UUID;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Encodes frames for tests, each into memory of its own. */
+/** Encodes protocol frames for tests, each into a new buffer. */
 public final class FrameBuilder {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private UUID cluster = new UUID(0, 0);
@@ -35,7 +35,7 @@ public final class FrameBuilder {
     private int sender;
     private long correlationId;
 
-    /** In nobody's name yet. */
+    /** Creates a builder with the operator role, sender 0 and no cluster ID. */
     public FrameBuilder() {}
 
     public FrameBuilder as(final UUID newCluster, final Role newRole, final int newSender) {
@@ -126,7 +126,7 @@ public final class FrameBuilder {
         return frame(buffer, message.encodedLength());
     }
 
-    /** Hosts of the members 0, 1 and so on. */
+    /** Encodes a {@code SetMemberList} command. The index of each host is its member ID. */
     public UnsafeBuffer memberList(final long generation, final String... hosts) {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final SetMemberListEncoder message = new SetMemberListEncoder().wrapAndApplyHeader(buffer, 0, header);
@@ -188,7 +188,10 @@ public final class FrameBuilder {
         return frame(buffer, message.encodedLength());
     }
 
-    /** A frame of any template that holds nothing but a command header; longer blocks are filled with zeros. */
+    /**
+     * Encodes a frame of any template with only the message and command headers, truncated or zero-padded to
+     * {@code length}.
+     */
     public UnsafeBuffer bare(final int templateId, final int schemaId, final int blockLength, final int length) {
         final UnsafeBuffer buffer = new UnsafeBuffer(
                 new byte[Math.max(length, MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.ENCODED_LENGTH)]);

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The targets of the fuzzer over their corpus: golden files, good frames, what the fuzzer found, and so many seeded changes of
- * them. The fuzzer itself runs by {@code .ci/faults fuzz}, as long as it is told.
+ * Runs the fuzz targets on their corpus (golden files, valid frames and earlier findings), and on a fixed number of
+ * seeded mutations of it. {@code .ci/faults fuzz} runs the fuzzer itself.
  */
 @Timeout(300)
 class FuzzRegressionTest {
@@ -94,7 +94,10 @@ class FuzzRegressionTest {
         }
     }
 
-    /** Cuts, flips, repeats, and the numbers at which things break. */
+    /**
+     * Returns a copy with up to four mutations: a bit flip, a random byte, a run of 0x00 or 0xFF, a truncation, or a
+     * copied range.
+     */
     private static byte[] changed(final SplittableRandom random, final byte[] good) {
         byte[] bytes = good.clone();
         for (int changes = 1 + random.nextInt(4); changes > 0 && bytes.length > 8; changes--) {

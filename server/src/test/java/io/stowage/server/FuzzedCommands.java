@@ -13,8 +13,8 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Any bytes as the frames of clients: what passes the screen before the journal must never harm the engine, whatever it holds. A
- * Jazzer target, which takes a row of frames, each behind its length in two bytes, little endian.
+ * A Jazzer target that checks that no frame which passes request validation can crash or corrupt the engine. The input
+ * is a sequence of frames, each prefixed with its length in two little-endian bytes.
  */
 public final class FuzzedCommands {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -24,7 +24,9 @@ public final class FuzzedCommands {
 
     private FuzzedCommands() {}
 
-    /** Throws where the engine does, or where its sums are wrong afterwards. */
+    /**
+     * Applies the frames to a new engine. Throws if the engine throws, or if it fails its consistency check afterwards.
+     */
     public static void fuzzerTestOneInput(final byte[] input) {
         try (Engine engine = new Engine(DataImage.LIMITS)) {
             long position = start(engine);
@@ -49,7 +51,7 @@ public final class FuzzedCommands {
         }
     }
 
-    /** Puts frames into a row, as the target takes them. */
+    /** Concatenates frames in this target's input format. */
     static byte[] row(final UnsafeBuffer... frames) {
         int length = 0;
         for (final UnsafeBuffer frame : frames) {
@@ -77,7 +79,10 @@ public final class FuzzedCommands {
         return position;
     }
 
-    /** As the screen does, which also looks at who speaks; the schema is put right, so that few inputs are wasted. */
+    /**
+     * Returns whether the frame passes the server's structural checks; the sender is not checked. Also corrects the
+     * frame's schema ID, so that few inputs are wasted.
+     */
     private static boolean isPassed(final UnsafeBuffer frame) {
         if (frame.capacity() < SCREENED_LENGTH) {
             return false;

@@ -14,8 +14,9 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * Any bytes as the only file of a journal: it is refused with a message, or recovered to an end that a second recovery finds as it
- * is. A Jazzer target; an odd first byte asks for true checksums, which no fuzzer finds by itself.
+ * A Jazzer target that uses its input as the only file of a journal. The journal must be refused, or recovered so that
+ * a second recovery changes nothing. If the first byte is odd, the checksums are corrected first, because a fuzzer
+ * cannot guess them.
  */
 public final class FuzzedJournal {
     private static final int MAGIC_AND_VERSION = 0x53574A01;
@@ -26,7 +27,7 @@ public final class FuzzedJournal {
 
     private FuzzedJournal() {}
 
-    /** Throws what a start must not throw. */
+    /** Recovers the journal twice. Throws if the results differ, or on any failure other than a clean refusal. */
     public static void fuzzerTestOneInput(final byte[] input) {
         if (input.length == 0) {
             return;
@@ -80,7 +81,7 @@ public final class FuzzedJournal {
         return reader.position();
     }
 
-    /** Wherever a batch seems to begin. */
+    /** Recomputes the checksum of everything that looks like a batch. */
     private static void putChecksumsRight(final byte[] file) {
         final ByteBuffer bytes = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
         for (int at = 0; at + BATCH_HEADER_LENGTH <= file.length; at += Integer.BYTES) {

@@ -3,11 +3,14 @@ package io.stowage.server;
 import io.stowage.engine.Engine;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Any bytes as a snapshot: it is refused with a message and leaves nothing behind, or its sums are right. A Jazzer target. */
+/**
+ * A Jazzer target that loads its input as a snapshot. The engine must either refuse it and stay at position 0, or pass
+ * its consistency check.
+ */
 public final class FuzzedSnapshot {
     private FuzzedSnapshot() {}
 
-    /** Throws what a start must not throw. */
+    /** Loads and verifies the snapshot. Throws on any failure other than a clean refusal. */
     public static void fuzzerTestOneInput(final byte[] input) {
         try (Engine engine = new Engine(DataImage.LIMITS)) {
             try {

@@ -157,7 +157,7 @@ class HandshakeTest {
         }
     }
 
-    /** More than the media driver is asked to open at a time. */
+    /** Requests more sessions than the server lets the media driver open concurrently. */
     @Test
     void shouldOpenManySessionsThatAreAskedForAtOnce() {
         final int count = 48;
@@ -305,11 +305,11 @@ class HandshakeTest {
             client.send(client.frames.challengeResponse(sessionId, new byte[32]));
             assertThat(RawClient.event(client.await()).result()).isEqualTo(ResultCode.OK);
 
-            // when: as a client does that waits for an answer
+            // when: the request is repeated, as by a client that is still waiting for a reply
             client.send(request);
             client.send(client.frames.statusQuery());
 
-            // then: no challenge and no end come before the reply
+            // then: neither a new challenge nor a close event precedes the reply
             assertThat(Templates.isReply(RawClient.templateOf(client.await()))).isTrue();
         }
     }

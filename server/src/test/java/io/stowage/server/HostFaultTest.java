@@ -32,7 +32,8 @@ class HostFaultTest {
 
     @Test
     void shouldStartAtOnceOverTheDriverDirectoryOfAKilledServer(@TempDir final Path aside) throws IOException {
-        // given: the directory of a living driver, kept beyond the end of its server, looks like that of a killed one
+        // given: a copy of a running driver's directory, restored after shutdown, looks like one left by a killed
+        // server
         final StandaloneServer first = TestServers.launch(directory);
         final Path aeronDirectory = Path.of(first.aeronDirectoryName());
         try (first) {
@@ -92,7 +93,7 @@ class HostFaultTest {
                             "the media driver is gone, or this process stalled for longer than the liveness timeout;"
                                     + " restart the server");
         }
-        // and: the journal is whole, and the error is in the error log
+        // and: the journal is intact, and the error is in the error log
         final int[] errors = new int[1];
         ServerErrorLog.read(directory, (count, first, last, error) -> errors[0] += count);
         assertThat(errors[0]).isPositive();

@@ -5,7 +5,10 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Names what stands at each byte of a cycle file, read by the documented layout alone, not by the code that is tested. */
+/**
+ * Maps each byte of a journal cycle file to the name of its field. It follows the documented layout, independently of
+ * the code under test.
+ */
 final class JournalRegions {
     private static final int META_DATA = 0x4000_0000;
     private static final int END_MARKER = 0xC000_0000;
@@ -21,7 +24,7 @@ final class JournalRegions {
         bytes = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Reads a good file. */
+    /** Parses an undamaged file. */
     static JournalRegions of(final byte[] file) {
         final JournalRegions regions = new JournalRegions(file);
         regions.walk();
@@ -32,7 +35,7 @@ final class JournalRegions {
         return offset < names.size() ? names.get(offset) : "not written yet";
     }
 
-    /** Behind it there are only zeros. */
+    /** Returns the offset at which the written data ends. Only zeros follow. */
     int usedEnd() {
         return usedEnd;
     }

@@ -22,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the loop tells of itself, and what it takes of its machine. */
+/** Tests the server loop's counters, Flight Recorder events and CPU pinning. */
 class LoopFiguresTest {
     private static final int SENT = 40;
 
@@ -32,7 +32,7 @@ class LoopFiguresTest {
     @Test
     void shouldTellOfItsBatches() throws IOException {
         final List<RecordedEvent> batches = batchesOf(TestServers.context(directory.resolve("server")), client -> {
-            // All had arrived before the first turn: they are one batch.
+            // All requests arrived before the first loop iteration, so they form one batch.
             assertThat(client.counter(ServerCounter.BATCH_LARGEST)).isEqualTo(2 * SENT);
             assertThat(client.counter(ServerCounter.TURNS_FULL)).isZero();
             assertThat(client.counter(ServerCounter.JOURNAL_TIME))
@@ -72,7 +72,10 @@ class LoopFiguresTest {
                         .isEqualTo(most));
     }
 
-    /** Has commands and queries processed that all arrived before the first turn; gives the batches that Flight Recorder was told. */
+    /**
+     * Queues commands and queries, runs the loop until they are processed, and returns the batch events from Flight
+     * Recorder.
+     */
     private List<RecordedEvent> batchesOf(final StandaloneServer.Context ctx, final Consumer<RawClient> check)
             throws IOException {
         final Path recorded = directory.resolve("batches.jfr");
@@ -98,7 +101,7 @@ class LoopFiguresTest {
         return RecordingFile.readAllEvents(recorded);
     }
 
-    /** The client's frames arrive in the order in which they are sent, a query behind each command. */
+    /** Sends the command and the query alternately, {@code SENT} times each. They arrive in that order. */
     private static void sendAll(final RawClient client, final UnsafeBuffer command, final UnsafeBuffer query) {
         for (int i = 0; i < SENT; i++) {
             assertThat(client.offer(command)).isTrue();

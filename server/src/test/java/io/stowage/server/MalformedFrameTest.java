@@ -32,7 +32,7 @@ class MalformedFrameTest {
     private static final int SCHEMA_ID = MessageHeaderDecoder.SCHEMA_ID;
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int COMMAND_LENGTH = HEADER_LENGTH + CommandHeaderDecoder.ENCODED_LENGTH;
-    /** Up to here the correlation id can be read. */
+    /** The length of the shortest frame that contains a correlation ID, and so can get a reply. */
     private static final int ANSWERABLE_LENGTH = HEADER_LENGTH + 24;
 
     @TempDir
@@ -181,7 +181,7 @@ class MalformedFrameTest {
                 attacker.send(garbage(random, good));
                 attacker.poll();
                 if (i % 1_000 == 0) {
-                    // then: everybody else is served
+                    // then: other clients are still served
                     witness.send(witness.frames.statusQuery());
                     witness.await(StatusReplyDecoder.TEMPLATE_ID);
                 }
@@ -195,7 +195,7 @@ class MalformedFrameTest {
         }
         assertThat(server.failure()).isNull();
 
-        // and: whatever reached the log gives the same state again
+        // and: replaying the journal gives the same state
         try (Engine engine = new Engine(Limits.small())) {
             JournalReplay.run(directory, engine);
             engine.verify();
@@ -222,7 +222,10 @@ class MalformedFrameTest {
         }
     }
 
-    /** Random bytes, a true header before random bytes, or a good frame that is cut or has some bits turned. */
+    /**
+     * Returns random bytes, random bytes after a plausible header, or a valid frame that is truncated or has flipped
+     * bits.
+     */
     private static UnsafeBuffer garbage(final SplittableRandom random, final UnsafeBuffer[] good) {
         final int kind = random.nextInt(3);
         if (kind == 0) {

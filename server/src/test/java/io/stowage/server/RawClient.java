@@ -26,7 +26,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A client on raw Aeron and codecs, that may do everything wrong. Single-threaded. */
+/** A test client built directly on Aeron and the codecs, so that it can violate the protocol. Not thread-safe. */
 final class RawClient implements AutoCloseable {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int FIRST_EVENT = 300;
@@ -83,7 +83,7 @@ final class RawClient implements AutoCloseable {
         return new RawClient(server, "aeron:udp?endpoint=" + endpoint, "aeron:udp?endpoint=" + responseHost + ":0");
     }
 
-    /** Connects as the operator, all the way. */
+    /** Opens an operator session without a secret. Fails the test if it is refused. */
     RawClient open(final UUID cluster) {
         return open(cluster, Role.OPERATOR, 0, new byte[0]);
     }
@@ -96,7 +96,7 @@ final class RawClient implements AutoCloseable {
         return this;
     }
 
-    /** Asks for a session, answers the challenge, and gives back the event that ends the handshake. */
+    /** Requests a session, responds to the challenge, and returns the event that ends the handshake. */
     SessionEventDecoder handshake(final UUID cluster, final Role role, final int sender, final byte[] secret) {
         frames.as(cluster, role, sender);
         sendConnect(Protocol.VERSION);
@@ -132,23 +132,23 @@ final class RawClient implements AutoCloseable {
         return "aeron:udp?endpoint=" + responses.resolvedEndpoint();
     }
 
-    /** Offers until it is taken. */
+    /** Offers the frame until the publication accepts it. */
     void send(final UnsafeBuffer frame) {
         awaitUntil(() -> publication.offer(frame) > 0, "the frame was not taken");
     }
 
-    /** Offers once; whether it was taken. */
+    /** Runs one duty cycle and offers the frame once. Returns whether the publication accepted it. */
     boolean trySend(final UnsafeBuffer frame) {
         turn();
         return publication.offer(frame) > 0;
     }
 
-    /** Events that arrived and were not looked at. */
+    /** Returns the queue of received events. */
     Deque<UnsafeBuffer> events() {
         return events;
     }
 
-    /** The next frame that arrives, events apart. */
+    /** Waits for the next frame that is not a pushed event, and returns it. */
     UnsafeBuffer await() {
         awaitUntil(
                 () -> {
@@ -159,7 +159,7 @@ final class RawClient implements AutoCloseable {
         return received.removeFirst();
     }
 
-    /** Whether any frame arrives in time. */
+    /** Returns whether a frame other than a pushed event arrives within the timeout. */
     boolean hears(final long timeoutNs) {
         final long deadlineNs = System.nanoTime() + timeoutNs;
         while (received.isEmpty() && System.nanoTime() - deadlineNs < 0) {
@@ -168,7 +168,7 @@ final class RawClient implements AutoCloseable {
         return !received.isEmpty();
     }
 
-    /** The next frame that arrives, which must be of this template. */
+    /** Waits for the next frame that is not a pushed event, asserts its template, and returns it. */
     UnsafeBuffer await(final int templateId) {
         final UnsafeBuffer frame = await();
         if (templateOf(frame) != templateId) {
@@ -177,18 +177,21 @@ final class RawClient implements AutoCloseable {
         return frame;
     }
 
-    /** Offers once, without a turn of anything; whether it was taken. */
+    /**
+     * Offers the frame once, without running the server or the Aeron conductor. Returns whether the publication
+     * accepted it.
+     */
     boolean offer(final UnsafeBuffer frame) {
         return publication.offer(frame) > 0;
     }
 
-    /** Polls and only counts what arrives; allocates nothing. */
+    /** Polls, counts and discards received fragments, without allocating. */
     void countOnly() {
         responses.poll(counter, 100);
         aeron.conductorAgentInvoker().invoke();
     }
 
-    /** What {@link #countOnly} has counted. */
+    /** Returns the number of fragments that {@link #countOnly} has counted. */
     long receivedCount() {
         return receivedCount;
     }
@@ -212,7 +215,7 @@ final class RawClient implements AutoCloseable {
         return responses.imageCount() == 0;
     }
 
-    /** One of the server's counters, as AeronStat would show it. */
+    /** Returns the value of one of the server's Aeron counters, or -1 if it does not exist. */
     long counter(final ServerCounter counter) {
         final long[] value = {-1};
         aeron.countersReader().forEach((counterId, typeId, key, label) -> {

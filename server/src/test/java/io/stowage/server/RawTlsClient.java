@@ -20,7 +20,10 @@ import javax.net.ssl.SSLSocket;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A client of the door for TLS that is written from the manual, with none of the SDK's framing, and sends what it is told to. */
+/**
+ * A test client for the TLS listener that can send arbitrary bytes. It implements the framing from the manual,
+ * independently of the SDK.
+ */
 public final class RawTlsClient implements AutoCloseable {
     public final FrameBuilder frames = new FrameBuilder();
 
@@ -41,7 +44,9 @@ public final class RawTlsClient implements AutoCloseable {
         in = new DataInputStream(socket.getInputStream());
     }
 
-    /** Asks for a session, answers a challenge if one comes, and gives the verdict. */
+    /**
+     * Requests a session, responds to a challenge if there is one, and returns the event that accepts or refuses it.
+     */
     public SessionEventDecoder open(final UUID cluster, final Role role, final int sender, final byte[] secret)
             throws IOException {
         send(frames.as(cluster, role, sender).connect(Protocol.VERSION, 0, ""));
@@ -90,7 +95,7 @@ public final class RawTlsClient implements AutoCloseable {
         return new UnsafeBuffer(frame);
     }
 
-    /** Skips all before it. */
+    /** Returns the next session event, discarding any frames before it. */
     public SessionEventDecoder nextEvent() throws IOException {
         DirectBuffer frame = next();
         while (templateOf(frame) != SessionEventDecoder.TEMPLATE_ID) {
@@ -103,7 +108,7 @@ public final class RawTlsClient implements AutoCloseable {
         return new MessageHeaderDecoder().wrap(frame, 0).templateId();
     }
 
-    /** Reads until the door has closed the connection; gives how many bytes came. */
+    /** Reads until the server closes the connection, and returns the number of bytes read. */
     public long awaitEnd() throws IOException {
         return in.transferTo(OutputStream.nullOutputStream());
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class RequestScreenTest {
     private record Daemon(Role role, int sender) implements Speaker {}
 
-    /** Else its log would have an entry that the log of a member of version 0.2 has not. */
+    /** Otherwise this member would journal a command that a member of version 0.2 refuses. */
     @Test
     void shouldKnowNoCommandOfALevelThatIsNotInForce() {
         final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
@@ -37,7 +37,7 @@ class RequestScreenTest {
                 .isEqualTo(Verdict.COMMAND);
     }
 
-    /** A member of version 0.3 refuses it, and all members must decide alike. */
+    /** A member of version 0.3 refuses this command, and all members must decide alike. */
     @Test
     void shouldLetTheServiceManagerStartMaintenanceFromFeatureLevel4() {
         final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();

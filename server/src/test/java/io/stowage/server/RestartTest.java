@@ -193,7 +193,10 @@ class RestartTest {
         TestServers.launch(directory).close();
     }
 
-    /** The time of the last tick is part of the state: without ticks, nothing but the commands changes it. */
+    /**
+     * Returns settings that suppress ticks. The time of the last tick is part of the state, so ticks would change the
+     * state hash.
+     */
     private StandaloneServer.Context withoutTicks() {
         return TestServers.context(directory).tickIntervalMs(TimeUnit.HOURS.toMillis(1));
     }

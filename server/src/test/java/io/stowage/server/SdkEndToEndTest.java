@@ -50,7 +50,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Our own SDK against the server: over UDP, with secrets, from a driver of its own, so that it outlives the server. */
+/**
+ * Tests the Java SDK against a server over UDP, with secrets. The clients use a separate media driver, so that they
+ * survive server restarts.
+ */
 @Timeout(300)
 class SdkEndToEndTest {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(90);
@@ -92,7 +95,7 @@ class SdkEndToEndTest {
 
     @Test
     void shouldServeTheSdkAcrossARestart() {
-        // given: chunks that register themselves and keep alive
+        // given: chunks that register and send keepalives
         final long[] granted = new long[1];
         final List<SpaceRow> before;
         final String endpoint;
@@ -139,7 +142,7 @@ class SdkEndToEndTest {
         try (StandaloneServer server = launch(endpoint.replace("127.0.0.1", "localhost"));
                 BlockingOperator operator = operator(Objects.requireNonNull(server.endpoint()))) {
 
-            // then: nothing is forgotten, and the clients come back by themselves
+            // then: the state is preserved, and the clients reconnect automatically
             assertThat(operator.space()).isEqualTo(before);
             final long restart = operator.status().timeMs();
             await(
@@ -195,7 +198,7 @@ class SdkEndToEndTest {
         try (StandaloneServer server = StandaloneServer.launch(ctx);
                 BlockingOperator operator = operator(Objects.requireNonNull(server.endpoint()))) {
 
-            // then: chunks and extent manager come back by themselves, under their ids
+            // then: the chunks and the extent manager reconnect automatically with their old IDs
             await(() -> Set.copyOf(operator.space()).equals(Set.copyOf(before)), "chunks or report did not come back");
             assertThat(operator.reserve(oneExtent(), 1, 1, 9).outcome().reason())
                     .isEqualTo(Reason.REPORTS_MISSING);
@@ -250,7 +253,7 @@ class SdkEndToEndTest {
                 em.removeSegments(0, from, THICK, 1, SEGMENT_BYTES);
                 await(() -> em.protocol().pendingDeltas() == 0, "the deltas were not answered");
 
-                // then: known at once, without a report
+                // then: the deltas update the accounting without a full report
                 assertThat(row(operator, from).allocated()).isZero();
                 assertThat(row(operator, extent.destination).thick()).isEqualTo(SEGMENT_BYTES);
                 assertThat(row(operator, extent.destination).thickRx()).isZero();
@@ -272,7 +275,7 @@ class SdkEndToEndTest {
                 .orElseThrow();
     }
 
-    /** An extent manager with one extent and one reposition. */
+    /** Records the callbacks of an extent manager that allocates one extent and moves one segment. */
     private static final class OneExtent implements ExtentListener {
         final List<Integer> chunks = new ArrayList<>();
         int destination;
@@ -327,7 +330,7 @@ class SdkEndToEndTest {
     void shouldOpenANewSessionForTheCallAfterALongPause() {
         final StandaloneServer.Context ctx =
                 TestServers.context(directory).endpoint("localhost:0").secrets(secrets);
-        // Well above the keepalive interval, from which on the client notices that it has paused.
+        // Well above the keepalive interval, which is the shortest pause that the client detects.
         ctx.sessions().sessionTimeoutNs(TimeUnit.SECONDS.toNanos(3));
         try (StandaloneServer server = StandaloneServer.launch(ctx);
                 BlockingOperator operator = operator(Objects.requireNonNull(server.endpoint()));

@@ -31,7 +31,7 @@ class ServerSettingsTest {
                 .contains("journal.sync=BATCH");
     }
 
-    /** So that tools find the server of a directory by whatever path it was named. */
+    /** Tools must find a data directory's server, whichever path to the directory they are given. */
     @Test
     void shouldHaveTheSameMediaDriverByALink() throws IOException {
         final Path link =

@@ -70,7 +70,7 @@ class SessionEndTest {
 
     @Test
     void shouldKeepASessionThatKeepsAlive() {
-        // given: several time-outs long, nothing but keepalives
+        // given: only keepalives, for more than two session timeouts
         final StandaloneServer.Context ctx = TestServers.context(directory);
         ctx.sessions().sessionTimeoutNs(2_000_000_000L);
         try (StandaloneServer server = StandaloneServer.launch(ctx);
@@ -123,7 +123,7 @@ class SessionEndTest {
     @Test
     void shouldTellItsClientsThatItStops() {
         final StandaloneServer server = TestServers.launch(directory);
-        // A driver of its own: the server's goes with the server.
+        // The client shares the server's driver, so it must read the event while another thread closes the server.
         try (RawClient client = RawClient.ipc(server).open(server.clusterId())) {
             final Thread closer = Thread.ofPlatform().start(server::close);
             assertClosed(
@@ -145,7 +145,7 @@ class SessionEndTest {
         assertThat(event.detail()).isEqualTo(detail);
     }
 
-    /** What the log says of ended sessions. */
+    /** Returns the session IDs of the journal's {@code SessionClosed} entries. */
     private List<Long> closedSessions() {
         final List<Long> closed = new ArrayList<>();
         final MessageHeaderDecoder header = new MessageHeaderDecoder();

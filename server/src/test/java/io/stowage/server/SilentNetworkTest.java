@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SilentNetworkTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
-    /** Longer than Aeron gives a stream by itself. */
+    /** Longer than Aeron's default image liveness timeout. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(12);
 
     @TempDir

@@ -26,7 +26,7 @@ class SlowClientTest {
                 RawClient slow = RawClient.ipc(server).open(server.clusterId())) {
             final UnsafeBuffer query = slow.frames.statusQuery();
 
-            // when: it asks without ever listening, and the other one asks and listens
+            // when: both clients send queries, but the slow one never reads its replies
             int asked = 0;
             while (fast.counter(ServerCounter.SESSIONS_CLOSED_SLOW) == 0) {
                 slow.trySend(query);
@@ -51,7 +51,7 @@ class SlowClientTest {
         // given
         try (StandaloneServer server = launch();
                 RawClient client = RawClient.ipc(server).open(server.clusterId())) {
-            // when: more replies than the response channel holds, and not more than may wait
+            // when: the replies overflow the response channel, but fit in the reply queue
             final long first = client.frames.lastCorrelationId() + 1;
             int asked = 0;
             while (client.counter(ServerCounter.BACK_PRESSURE) < 50) {

@@ -3,7 +3,10 @@ package io.stowage.server;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** Names what stands at a byte of a snapshot, read by the documented format alone. */
+/**
+ * Maps a byte of a snapshot to the name of its region. It follows the documented format, independently of the code
+ * under test.
+ */
 final class SnapshotRegions {
     private static final int HEADER_LENGTH = 64;
     private static final int TABLE_HEADER_LENGTH = 16;

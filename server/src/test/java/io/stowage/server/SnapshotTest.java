@@ -32,7 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The state beside the journal: what a stop leaves, what a running server makes, and what a start does with it. */
+/**
+ * Tests how a standalone server writes snapshots while running and at shutdown, prunes them, and loads them at startup.
+ */
 @Timeout(300)
 class SnapshotTest {
     private static final int NODES = 40;
@@ -82,26 +84,26 @@ class SnapshotTest {
 
     @Test
     void shouldDecideTheHistoryByTheLimitsOfItsTime() throws IOException {
-        // given: a server that took forty nodes and did not stop in order
+        // given: a server with forty nodes and no shutdown snapshot
         final Limits small = Limits.small();
         final Limits few = withNodes(NODES - 1);
         final ServerSummary first = serve(TestServers.context(directory), NODES);
         Files.delete(store().list().getFirst().path());
 
-        // when it starts with room for fewer
+        // when it starts with a lower node limit
         assertThatThrownBy(() -> serve(TestServers.context(directory).limits(few), 0))
                 .isInstanceOf(SnapshotException.class)
                 .hasMessageContaining("limits.nodes is " + (NODES - 1) + ", and the state holds " + NODES
                         + ": set it to " + NODES + " or more");
 
-        // then nothing is lost, and no tool replays by others than the old limits
+        // then nothing is lost, and tools refuse to replay with any but the old limits
         assertThat(LimitsFile.read(directory)).isEqualTo(small);
         assertThatThrownBy(() -> new SnapshotMaker(directory, few).make(ReplayProgress.NONE))
                 .isInstanceOf(SnapshotException.class);
         assertThat(serve(TestServers.context(directory), 0).commands()).isGreaterThan(first.commands());
     }
 
-    /** What a server may hold does not count, but what it holds. */
+    /** New limits need to cover only the actual state, not the old limits. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldStartWithAnyLowerLimitsThatSuffice(final boolean stoppedInOrder) throws IOException {
@@ -122,7 +124,7 @@ class SnapshotTest {
         assertThat(LimitsFile.read(directory)).isEqualTo(Limits.small());
     }
 
-    /** By the new limits the log before the change would give another state, and nobody would notice. */
+    /** Replaying older entries with the new limits could silently produce a different state. */
     @Test
     void shouldNotGoOnFromBeforeAChangeOfTheLimits() throws IOException {
         // given
@@ -133,7 +135,7 @@ class SnapshotTest {
         serve(TestServers.context(directory).limits(more), 3);
         assertThat(store().limitsSince()).isEqualTo(before.position());
 
-        // when the state at the change is gone, and all after it
+        // when the snapshot at the change and all later ones are corrupt
         for (final SnapshotFile each : store().list()) {
             if (each.position() >= before.position()) {
                 Files.write(each.path(), new byte[100]);
@@ -246,7 +248,7 @@ class SnapshotTest {
         Files.write(file, Arrays.copyOf(good, good.length + 1));
         assertLeftOut("one byte more");
 
-        // The journal has it all: the start goes on without the snapshot.
+        // The journal is complete, so the server starts without the snapshot.
         assertThat(serve(TestServers.context(directory), 0).commands()).isGreaterThan(summary.commands());
     }
 
@@ -309,7 +311,7 @@ class SnapshotTest {
         bytes[bytes.length - 1] ^= 1;
         Files.write(damaged, bytes);
 
-        // The newest and the third are good: the journal from the third on is needed.
+        // The newest and the third snapshot are intact, so the journal is needed from the third on.
         assertThat(store().prune(2)).isEqualTo(all.get(2).position());
 
         assertThat(store().list()).containsExactly(all.get(0), all.get(1), all.get(2));
@@ -367,7 +369,9 @@ class SnapshotTest {
         assertThat(store().list()).hasSize(2);
     }
 
-    /** A link that leads nowhere is what a file is that goes between the list of a directory and the look at it. */
+    /**
+     * A dangling link simulates a file that is deleted between listing the directory and reading the file's attributes.
+     */
     @Test
     void shouldPassOverWhatAServerRemovesMeanwhile() throws IOException {
         final Path snapshots = Files.createDirectories(directory.resolve("snapshots"));

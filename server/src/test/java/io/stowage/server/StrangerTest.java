@@ -39,13 +39,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What those get who have no session, and that those who have one leave room for the others. */
+/**
+ * Tests the server's protection against untrusted clients: handshake limits, per-role session quotas, secret rotation
+ * and authorisation.
+ */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 class StrangerTest {
     private static final byte[] NO_SECRET = {};
     private static final int SMALL_TERM = 64 << 10;
 
-    /** More than a server of any limit would keep. */
+    /** More unfinished handshakes than a server keeps, whatever its session limit. */
     private static final int HANGING = 1_100;
 
     private final Secrets secrets = Secrets.generate(new SecureRandom());
@@ -60,7 +63,7 @@ class StrangerTest {
             // when
             stranger.send(new UnsafeBuffer(new byte[60 << 10]));
 
-            // then: each piece was dropped when it came, instead of the whole at its end
+            // then: each fragment is dropped on arrival, without reassembly
             stranger.awaitUntil(() -> stranger.counter(ServerCounter.DROPPED) > 1, "the pieces were kept");
         }
     }
@@ -68,7 +71,7 @@ class StrangerTest {
     @Test
     @Tag("slow")
     void shouldLetHandshakesThatHangGiveWay() {
-        // given: nobody is forgotten for a long time
+        // given: handshakes do not time out during the test
         final StandaloneServer.Context ctx = TestServers.context(directory);
         ctx.sessions()
                 .maxSessions(1)
@@ -97,7 +100,10 @@ class StrangerTest {
         }
     }
 
-    /** A request may be dropped: clients ask again. */
+    /**
+     * Returns whether a new connect request gets a reply. A request may be dropped, so the caller retries, as real
+     * clients do.
+     */
     private static boolean isLetIn(final StandaloneServer server) {
         try (RawClient client = RawClient.ipc(server)) {
             client.frames.as(server.clusterId(), Role.OPERATOR, 0);
@@ -112,7 +118,7 @@ class StrangerTest {
         ctx.sessions().maxSessions(16);
         final List<RawClient> clients = new ArrayList<>();
         try (StandaloneServer server = StandaloneServer.launch(ctx)) {
-            // given: chunks take what they can get
+            // given: chunks use up their session quota
             ResultCode result = ResultCode.OK;
             while (result == ResultCode.OK && clients.size() <= 17) {
                 final RawClient chunk = RawClient.ipc(server);
@@ -136,7 +142,10 @@ class StrangerTest {
         }
     }
 
-    /** The driver asks an address again and again whether it listens: an address that nobody proved hears little of that. */
+    /**
+     * The driver repeatedly sends setup frames to a response address. An unauthenticated request must cause only a few,
+     * because it can name any address.
+     */
     @Test
     @Tag("slow")
     void shouldSoonLeaveAnAddressAloneThatAskedForNothing() throws IOException {
@@ -189,19 +198,19 @@ class StrangerTest {
             assertThat(isAccepted(server, secrets)).isTrue();
             assertThat(isAccepted(server, next)).isFalse();
 
-            // when: both count
+            // when: the file holds both the old and the new secrets
             Files.writeString(nextFile, Files.readString(nextFile) + Files.readString(file));
             Files.move(nextFile, file, StandardCopyOption.REPLACE_EXISTING);
             waiting.awaitUntil(() -> isAccepted(server, next), "the new secrets do not count");
             assertThat(isAccepted(server, secrets)).isTrue();
 
-            // when: the old ones are gone
+            // when: the old secrets are removed
             SecretsFile.write(nextFile, next);
             Files.move(nextFile, file, StandardCopyOption.REPLACE_EXISTING);
             waiting.awaitUntil(() -> !isAccepted(server, secrets), "the old secrets still count");
             assertThat(isAccepted(server, next)).isTrue();
 
-            // when: the file cannot be used, nobody is locked out
+            // when: the file is invalid, the current secrets stay in effect
             Files.writeString(file, "CHUNK=0");
             assertThat(isAccepted(server, next)).isTrue();
         }
@@ -219,7 +228,7 @@ class StrangerTest {
         }
     }
 
-    /** With the secret of chunks, every message of the schema is tried. */
+    /** Tries every other role and every message template with the chunks' secret. */
     @Test
     void shouldTakeNothingOfAStorageNodeButWhatKeepsItsChunks() {
         try (StandaloneServer server =

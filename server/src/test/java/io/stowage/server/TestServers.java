@@ -8,11 +8,11 @@ import io.stowage.engine.Limits;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** Settings of small servers, for tests on shared machines. */
+/** Configures and launches servers with a small footprint, for tests on shared machines. */
 public final class TestServers {
     private TestServers() {}
 
-    /** A server with small buffers and generous time-outs, on IPC and on a free UDP port of loopback. */
+    /** Returns settings with small buffers and long timeouts, for a server on IPC and a free loopback UDP port. */
     public static StandaloneServer.Context context(final Path directory) {
         final StandaloneServer.Context ctx = new StandaloneServer.Context()
                 .directory(directory)
@@ -22,7 +22,8 @@ public final class TestServers {
                 .endpoint("localhost:0");
         ctx.media().termBufferLength(1 << 20).livenessTimeoutNs(TimeUnit.SECONDS.toNanos(60));
         ctx.sessions()
-                // A driver writes counters for all of them at its start: 80 MiB for the default.
+                // The driver initialises counters for all sessions at startup, which takes 80 MiB with the default
+                // limit.
                 .maxSessions(256)
                 .responseTermBufferLength(256 << 10)
                 .sessionTimeoutNs(TimeUnit.SECONDS.toNanos(60))

@@ -68,7 +68,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The door for TLS of one server, with the SDK and with clients that misbehave. */
+/** Tests the TLS listener of a standalone server, with the SDK and with misbehaving clients. */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TlsDoorTest {
@@ -113,7 +113,7 @@ class TlsDoorTest {
             assertThat(chunks.ids()).doesNotHaveDuplicates().doesNotContain(0);
             chunks.await(() -> door(alone).connectionCount() == 1);
 
-            // when: an answer of many records
+            // when: a reply spans many TLS records
             final int extents = 2_000;
             final int[] granted = {0};
             try (ExtentManagerClient em = ExtentManagerClient.asyncConnect(new ExtentManagerClient.Context()
@@ -194,7 +194,7 @@ class TlsDoorTest {
                 server,
                 showing(authority.issue("old", "/OU=operator", "DNS:client", -1)),
                 "does not accept this client's certificate");
-        // The JDK shows no certificate that the server has not asked for: its owner is left to its secret.
+        // The JDK presents only a certificate from a CA that the server requested, so this client would need a secret.
         assertThatThrownBy(() -> operator(new SessionContext()
                         .channel(channel(server))
                         .connectTimeoutNs(TIMEOUT_NS)
@@ -305,7 +305,7 @@ class TlsDoorTest {
                     many.put(one);
                 }
                 assertThatThrownBy(() -> {
-                            // Far more than all buffers on the way hold.
+                            // Far more than all buffers between client and server can hold.
                             for (long sent = 0; sent < 1L << 30; sent += many.capacity()) {
                                 deaf.send(many.array());
                             }
@@ -342,7 +342,8 @@ class TlsDoorTest {
 
     @Test
     void shouldNotBlameAClientThatPollsForTheLengthOfAReply() throws Exception {
-        // given: a door that sends a long reply and the next in one record, as it may with longer terms
+        // given: a fake server that sends the end of a long reply and the next reply in one TLS record, as a real one
+        // may with larger term buffers
         final List<Integer> lengths = List.of((2 << 20) + 100, 100);
         final SSLContext serving = new TlsFiles(null, own.certificate(), own.key()).read();
         try (ServerSocket door =
@@ -365,7 +366,7 @@ class TlsDoorTest {
         }
     }
 
-    /** Grants the session that is asked for, and sends frames of zeros. */
+    /** Accepts the client's session request, then sends zero-filled frames of the given lengths. */
     private static Socket openAndSend(final Socket socket, final List<Integer> lengths) throws IOException {
         final DataInputStream in = new DataInputStream(socket.getInputStream());
         final byte[] asked = in.readNBytes(in.readInt() - Integer.BYTES);

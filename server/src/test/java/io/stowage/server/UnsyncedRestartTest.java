@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server with {@code journal.sync = process} that lost power after chunks 1 to 3 had registered, with a snapshot after the first. */
+/**
+ * Tests restarts with {@code journal.sync = process}. The fixture simulates a crash after chunks 1 to 3 have
+ * registered, with a snapshot after the first.
+ */
 @Timeout(120)
 class UnsyncedRestartTest {
     @TempDir
@@ -44,7 +47,8 @@ class UnsyncedRestartTest {
             markerBytes = Files.readAllBytes(marker);
             openMark = Files.readAllBytes(mark);
         }
-        // Undoes the clean stop, but keeps the signature at the end of the mark: this directory is no copy.
+        // Undo the clean shutdown, but keep the signature at the end of the mark file, so that the directory is not
+        // treated as a copy.
         Files.write(marker, markerBytes);
         final byte[] closedMark = Files.readAllBytes(mark);
         System.arraycopy(openMark, 0, closedMark, 0, openMark.length - Long.BYTES);

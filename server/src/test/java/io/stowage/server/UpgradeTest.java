@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The level of the rules over the starts of a server that stands alone. */
+/** Tests the feature level across restarts of a standalone server. */
 @Timeout(300)
 class UpgradeTest {
     @TempDir

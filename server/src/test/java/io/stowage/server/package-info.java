@@ -1,4 +1,4 @@
-/** Tests of the standalone host: real driver, real journal, real engine, and a client on raw Aeron. */
+/** Tests of the standalone server, with a real media driver, journal and engine, and a raw Aeron client. */
 @NullMarked
 package io.stowage.server;
 

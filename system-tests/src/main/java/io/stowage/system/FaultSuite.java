@@ -93,7 +93,10 @@ public final class FaultSuite {
         return !timeline.hasViolations() && elapsed.compareTo(options.duration()) < 0;
     }
 
-    /** Foreign directories come from a predecessor: an unrelated cluster for an even seed, and the source of a restore for an odd one. */
+    /**
+     * Starts the cluster. If the run includes foreign data directories, a predecessor cluster runs first to produce
+     * them: an unrelated cluster for an even seed, and the source of a restore for an odd one.
+     */
     private void startCluster() {
         cluster.startNew();
         if (!options.kinds().contains(FaultKind.FOREIGN)) {
@@ -136,10 +139,13 @@ public final class FaultSuite {
         }
     }
 
-    /** Returns the time up to which the history must be correct. A round that is allowed to lose commands ends the history. */
+    /**
+     * Runs rounds of faults, and returns the time in nanoseconds up to which the history must be correct. Stops after a
+     * round that is allowed to lose commands and returns its start time; otherwise returns {@code Long.MAX_VALUE}.
+     */
     private long runRounds(final Workload workload) {
         if (!options.isDurable()) {
-            // The clients need their chunks and extent managers after any loss.
+            // The registrations of chunks and extent managers must survive a loss of unflushed writes.
             cluster.machines().forEach(Machine::flushDisk);
         }
         while (continues()) {

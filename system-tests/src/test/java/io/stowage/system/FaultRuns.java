@@ -24,10 +24,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import org.agrona.IoUtil;
 
-/**
- * The long runs, as a program: {@code kills N}, {@code leader-kills N}, {@code members WHAT N}, {@code power-losses ext4|xfs N}, {@code
- * member-power-losses ext4|xfs N}, {@code upgrade server|members N}, {@code clocks server|members N}, a seed may follow; {@code sessions N}.
- */
+/** The entry point for the long fault-injection runs of {@code .ci/faults}. {@link #USAGE} lists the arguments. */
 final class FaultRuns {
     private static final String USAGE = "usage: kills N [SEED] | leader-kills N [SEED] | members"
             + " leaders|stopped-leaders|followers|all|partition|isolation|power|full-disk N [SEED] | power-losses ext4|xfs N [SEED] | member-power-losses ext4|xfs N [SEED] |"
@@ -40,7 +37,7 @@ final class FaultRuns {
 
     private FaultRuns() {}
 
-    /** Status 0 where every promise was kept; what was not is thrown. */
+    /** Exits with 0 if all guarantees held, and throws on a violation. */
     public static void main(final String[] args) throws Exception {
         final Path scratch = Files.createTempDirectory("stowage-faults-");
         final String what = args.length > 1 ? args[0] : "";
@@ -56,7 +53,7 @@ final class FaultRuns {
             case "power-losses" -> run(PowerLoss.on(scratch, args[1]), "batch", args, 2);
             default -> throw new IllegalArgumentException(USAGE);
         }
-        // Only after success: what a failure left is to be looked at.
+        // Delete only after success, so that the files of a failed run can be inspected.
         IoUtil.delete(scratch.toFile(), true);
     }
 

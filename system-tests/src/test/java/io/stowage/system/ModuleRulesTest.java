@@ -26,18 +26,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What holds in all modules: dependencies between them point downwards only, and nothing but {@code main} ends the process. */
+/**
+ * Checks the architecture rules that span modules: the allowed dependencies, no package cycles, and no Aeron client
+ * that can exit the process.
+ */
 class ModuleRulesTest {
     private static final JavaClasses STOWAGE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("io.stowage");
 
-    /** Clients of Aeron that are told nothing else end the whole process when their media driver is gone. */
+    /** The contexts of Aeron clients, whose default error handler exits the process when the media driver is gone. */
     private static final Set<String> ENDING_CONTEXTS = Set.of(
             Aeron.Context.class.getName(), AeronArchive.Context.class.getName(), AeronCluster.Context.class.getName());
 
-    /** The diagram of the architecture page, by package; the native module's is {@code probe}. */
+    /**
+     * Checks the module diagram of the architecture page, by package. The package of the native module is
+     * {@code probe}.
+     */
     @ParameterizedTest
     @CsvSource({
         "codecs,   ''",
@@ -100,7 +106,11 @@ class ModuleRulesTest {
                 .check(STOWAGE);
     }
 
-    /** What serves clients shares no code with them but the schema's. The TLS listener is itself a client of its host, and a member is a client of the others when it resolves their names or copies their log. */
+    /**
+     * The server shares only the schema's code with clients, with these exceptions: monitoring uses the SDK to report
+     * the state, the TLS listener is itself a client of its host, and a member is a client of the others when it
+     * resolves their names or copies their log.
+     */
     @Test
     void shouldUseTheSdkInAServerOnlyToTellOfTheStateAndAtTheDoor() {
         noClasses()

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server without secrets on a machine that has several users. */
+/** Tests {@code stowage init --add-secrets}, and the warning about a server without secrets on a multi-user machine. */
 @Timeout(300)
 class AddSecretsTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
@@ -51,7 +51,7 @@ class AddSecretsTest {
                 idle.idle();
             }
 
-            // then: commands and the server's own agent go on
+            // then: the command line and the server's in-process clients can still connect
             assertThat(run("health")).doesNotContain("NO_SECRETS", "SECRET_REFUSED");
             BlockingOperator.connect(own.newSession(Role.OPERATOR), TIMEOUT_NS).close();
             assertThatThrownBy(() -> connectWithoutASecret(own)).isInstanceOf(StowageException.class);

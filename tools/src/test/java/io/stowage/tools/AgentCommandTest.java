@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** An agent of this machine against a server in the same directory. */
+/** Runs {@code stowage agent} against a server that uses the same data directory. */
 class AgentCommandTest {
     private static final long LIMIT_SECONDS = 60;
 
@@ -73,7 +73,7 @@ class AgentCommandTest {
     @Test
     void shouldRefuseAnotherAddressWhileADiskDoesNotCarryItsId() throws IOException {
         try (TestServer server = TestServer.launch(directory)) {
-            // given what an agent before 0.3 left
+            // given a state file written by an agent older than 0.3
             Files.writeString(
                     directory.resolve("agent.json"), """
                     {"dataIp":"127.0.0.7","chunks":[{"port":10201,"directory":"%s","capacityBytes":1048576}]}\

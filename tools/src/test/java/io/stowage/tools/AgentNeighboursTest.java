@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node answers its neighbours' probes, whichever of its disks are there. */
+/** Checks that an agent answers its peers' network probes regardless of which of its disks are present. */
 @Timeout(300)
 class AgentNeighboursTest {
     private static final String IP = "127.0.0.1";
@@ -24,7 +24,7 @@ class AgentNeighboursTest {
     @TempDir
     private Path directory = Path.of("");
 
-    /** They go on asking at the port of the disk that was there first, until they look for their peers again. */
+    /** Peers keep probing the port of the replaced disk until they refresh their peer lists. */
     @Test
     void shouldAnswerAfterItsFirstDiskWasReplaced() throws IOException, InterruptedException {
         final int port = FreePorts.inARow(3);

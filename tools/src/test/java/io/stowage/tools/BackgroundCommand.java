@@ -22,14 +22,14 @@ final class BackgroundCommand implements AutoCloseable {
         thread = Thread.ofPlatform().start(() -> status.complete(Stowage.run(terminal, args)));
     }
 
-    /** Waits for a text that follows the one awaited before. */
+    /** Waits until standard output contains the text, after the end of the previously awaited text. */
     void await(final String text) {
         KeeperFleet.await(() -> status.isDone() || out.toString().indexOf(text, seen) >= 0);
         assertThat(out.toString().substring(seen)).as(err.toString()).contains(text);
         seen = out.toString().indexOf(text, seen) + text.length();
     }
 
-    /** Has the effect of Ctrl-C. */
+    /** Interrupts the command, as Ctrl-C would, and returns its result. */
     Cli.Result interrupt() {
         thread.interrupt();
         return result();

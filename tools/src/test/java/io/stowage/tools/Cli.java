@@ -10,22 +10,24 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs commands in this process, with a terminal made of strings. */
+/** Runs {@code stowage} commands in this process and captures their output. */
 public final class Cli {
     private static final JsonMapper JSON = new JsonMapper();
 
     private Cli() {}
 
-    /** How a command ended, and what it said. */
+    /** A command's exit status, standard output and standard error. */
     public record Result(int status, String out, String err) {
-        /** Standard output as JSON, of a command that did what it should. */
+        /**
+         * Asserts that the command succeeded with empty standard error, and returns its standard output parsed as JSON.
+         */
         public JsonNode json() {
             assertThat(err).isEmpty();
             assertThat(status).isZero();
             return parse(out);
         }
 
-        /** The one line of standard error of a command that failed, or was used wrongly. */
+        /** Asserts the exit status and that standard error has exactly one line, and returns that line. */
         public String complaint(final int expectedStatus) {
             assertThat(status).as("status; %s", err).isEqualTo(expectedStatus);
             final List<String> lines = err.lines().toList();
@@ -33,7 +35,7 @@ public final class Cli {
             return lines.getFirst();
         }
 
-        /** Standard output of a command that did what it should. */
+        /** Asserts that the command succeeded with empty standard error, and returns its standard output. */
         public String text() {
             assertThat(err).isEmpty();
             assertThat(status).isZero();
@@ -41,12 +43,12 @@ public final class Cli {
         }
     }
 
-    /** Runs a command that reads nothing. */
+    /** Runs a command with empty standard input. */
     public static Result run(final String... args) {
         return answering("", args);
     }
 
-    /** Runs a command that reads standard input. */
+    /** Runs a command with the given text as standard input. */
     public static Result answering(final String input, final String... args) {
         final StringWriter out = new StringWriter();
         final StringWriter err = new StringWriter();

@@ -23,7 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/** Looking at a cluster, and taking space of it: what is printed is what the server holds. */
+/**
+ * Tests the commands that inspect and configure a cluster and that allocate space, checking their output against a real
+ * server's state.
+ */
 @Timeout(300)
 @Tag("slow")
 class ClusterCommandsTest {
@@ -85,7 +88,7 @@ class ClusterCommandsTest {
         // when: each node has a segment of every extent
         server.run("alloc", "--replicas", "3", "--count", "4", "--thick").text();
 
-        // then: no loss can be rebuilt, which is no fault
+        // then: no loss can be rebuilt, but health is still ok
         assertThat(server.run("status").text())
                 .contains(
                         "health    ok\n",
@@ -98,12 +101,12 @@ class ClusterCommandsTest {
         assertThat(loss.get("lossRebuiltBytes").longValue()).isZero();
         assertThat(loss.get("lossDomain").stringValue()).isEqualTo("CHUNK");
 
-        // when, then: thin reservations fill the chunks only until they are reported
+        // when, then: thin reservations count in full only until the next report, so the advice is to wait
         final String[] thin = {"alloc", "--replicas", "3", "--thin", "--segment-size", "500GiB"};
         server.run(thin).text();
         assertThat(server.run(thin).err()).contains("wait for the next report").doesNotContain("add ");
 
-        // when: nothing is kept any more
+        // when: rebuild headroom is disabled
         server.run("config", "set", "REBUILD_HEADROOM", "none").text();
         assertThat(server.run("config", "show").text()).containsPattern("REBUILD_HEADROOM +NONE +changed +NONE +RACK");
 
@@ -161,11 +164,11 @@ class ClusterCommandsTest {
         assertThat(server.run("chunk", "remove", "3", "--yes").text()).startsWith("chunk 3 is being removed");
         server.run("chunk", "cancel-removal", "3").text();
 
-        // when: what is there fills the two other chunks
+        // when: the data no longer fits on the other two chunks
         server.run("alloc", "--replicas", "2", "--count", "5", "--thick", "--segment-size", "115GiB")
                 .text();
 
-        // then: it is told, whoever asks, and done
+        // then: the warning is printed with and without --yes, and does not prevent the removal
         final String warning = "warning: the pool takes no new data on its CAPACITY tier once this chunk is gone: ";
         assertThat(server.run("chunk", "remove", "3").err())
                 .startsWith(warning + "it holds 2.1 TiB, and 1.9 TiB are usable then\n")
@@ -343,7 +346,7 @@ class ClusterCommandsTest {
 
     @Test
     void shouldAllocateAndGiveBack() {
-        // when: ten extents
+        // when: ten extents are allocated
         final Cli.Result allocated = server.run("alloc", "--replicas", "3", "--thick", "--count", "10", "--json");
 
         // then: their locations are printed, and their space is taken
@@ -365,7 +368,7 @@ class ClusterCommandsTest {
         final JsonNode em = server.run("em", "show", "1000", "--json").json();
         assertThat(values(em.get("reservations"), "segments")).containsExactly("30");
 
-        // when: given back
+        // when: the space is released
         final JsonNode freed = server.answering(allocated.out(), "free", "--from", "-", "--json")
                 .json();
 
@@ -409,7 +412,7 @@ class ClusterCommandsTest {
 
     @Test
     void shouldKeepNothingOfAnAllocationThatFitsOnlyInPart() {
-        // given: more than one request takes, and more than there is
+        // given: more extents than fit in one request, or in the cluster
         letChunksBeSilent();
         final String[] tooMuch = {"alloc", "--replicas", "3", "--count", "10000", "--segment-size", "128MiB"};
 
@@ -425,7 +428,7 @@ class ClusterCommandsTest {
         assertThat(values(server.run("em", "list", "--json").json(), "pendingBytes"))
                 .containsExactly("0");
 
-        // when, then: programs are told that they have nothing
+        // when, then: the JSON output also shows that nothing was granted
         final JsonNode json = Cli.parse(server.run(
                         Stream.concat(Stream.of(tooMuch), Stream.of("--json")).toArray(String[]::new))
                 .out());
@@ -455,7 +458,7 @@ class ClusterCommandsTest {
         assertThat(values(server.run("em", "list", "--json").json(), "pendingBytes"))
                 .containsExactly(Long.toString(3L * granted * (128 << 20)));
 
-        // when: all of it is given back by what was printed
+        // when: the printed JSON is used to release everything
         server.answering(part.out(), "free", "--from", "-").text();
 
         // then
@@ -610,7 +613,10 @@ class ClusterCommandsTest {
         return values;
     }
 
-    /** Nobody keeps them alive, and a busy machine takes its time. */
+    /**
+     * Raises the chunk timeouts. The chunks send no further keepalives, and would otherwise disconnect during a slow
+     * test.
+     */
     private void letChunksBeSilent() {
         server.run("config", "set", "RECOVER_DELAY_MS", "2h").text();
         server.run("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "3600000").text();

@@ -40,7 +40,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the admin port tells of a cluster, while the scenarios of the manual happen to it. */
+/**
+ * Tests the cluster metrics that the admin listener exports after the manual's scenarios have been applied to the
+ * engine.
+ */
 @Timeout(300)
 class ClusterMetricsTest {
     private static final Path MANUAL = Path.of("..", "docs", "scenarios");
@@ -62,10 +65,10 @@ class ClusterMetricsTest {
         status.leadsWhen(() -> true);
         final Map<String, Set<String>> seen = new HashMap<>();
         int level =
-                RulesLevel.V0_1; // the first one, which has nothing new in it, is enough to see that the level changes
+                RulesLevel.V0_1; // Only the first scenario, which needs no newer feature, runs at the old level. That is enough to vary the feature level metric.
         for (final Path scenario : scenarios()) {
-            // A port of its own: one that has measured the pools tells the same for a hundred times as long as that
-            // took.
+            // Use a new admin listener each time: it caches the pool metrics for 100 times as long as they took to
+            // compute.
             try (Engine engine = new Engine(Limits.small(), level);
                     AdminServer server = Objects.requireNonNull(
                             AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), status))) {
@@ -216,7 +219,7 @@ class ClusterMetricsTest {
         }
     }
 
-    /** Asks the admin port, and answers what it wants to know of the engine meanwhile. */
+    /** Fetches a page from the admin listener, and runs the listener's queries on the engine while waiting. */
     private String page(final Engine engine, final String url) {
         final CompletableFuture<HttpResponse<String>> answer =
                 http.sendAsync(HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString());

@@ -23,7 +23,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The command reference matches the help texts; {@code WRITE_REFERENCE=yes} in the environment regenerates it. */
+/**
+ * Checks that the command reference matches the help texts. Set {@code WRITE_REFERENCE=yes} in the environment to
+ * regenerate it.
+ */
 class CommandReferenceTest {
     private static final int WIDTH = 110;
 
@@ -67,7 +70,10 @@ class CommandReferenceTest {
                 new CommandLine.Help(spec, CommandLine.Help.defaultColorScheme(Ansi.OFF)).optionList());
     }
 
-    /** A command refers to a group only if it has all of its options, with the same descriptions. */
+    /**
+     * Appends the help of a command and its subcommands. A link replaces a shared option group only if the command has
+     * all of the group's options, with the same descriptions.
+     */
     private void appendCommand(final CommandLine command) {
         final List<OptionSpec> own = new ArrayList<>(command.getCommandSpec().options());
         final List<String> links = new ArrayList<>();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a shell completes once it has read the script. */
+/** Tests the generated completion script in a real bash. */
 @Timeout(120)
 class CompletionTest {
     @TempDir
@@ -46,7 +46,7 @@ class CompletionTest {
                         echo "${COMPREPLY[*]}"
                         """.formatted(typed))
                 .in(scratch)
-                // Outside a real completion it complains that there is none.
+                // Outside an interactive completion, bash prints an error about that.
                 .separateErrors()
                 .runChecked();
 

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** What changed between two points of a journal, and where two journals part. */
+/**
+ * Tests {@code stowage journal diff}, which shows the changes between two positions of a journal, or where two journals
+ * diverge.
+ */
 @Timeout(300)
 class DiffCommandTest {
     private static final String SMALL = "-Dlimits.chunks=1024";
@@ -140,7 +143,10 @@ class DiffCommandTest {
                 .isEqualTo(json.get("otherEntry").get("position"));
     }
 
-    /** The same log, but the other member holds fewer nodes: the third is refused there, and nothing says so but the state. */
+    /**
+     * The logs are identical, but the second server is limited to two nodes. It refuses the third, which only a
+     * comparison of the states reveals.
+     */
     @Test
     @Tag("slow")
     void shouldFindTheEntryAtWhichTheStatesPart() throws IOException {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator is told of the poor disks of the manual's scenario. */
+/** Tests how the commands describe the degraded and failing disks of the manual's scenario {@code poor-disks.jsonl}. */
 @Timeout(300)
 class DiskHealthTest {
     private static final Path SCENARIO = Path.of("..", "docs", "scenarios", "poor-disks.jsonl");

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Why a reservation got its chunks, or got none. The texts stand in files; {@code WRITE_GOLDEN=yes} in the environment writes
- * them anew.
+ * Tests {@code stowage explain}, which shows why a reservation got its chunks or was refused. The expected output is in
+ * golden files; set {@code WRITE_GOLDEN=yes} in the environment to regenerate them.
  */
 @Timeout(300)
 class ExplainCommandTest {
@@ -26,17 +26,20 @@ class ExplainCommandTest {
     private static final long MIB = 1L << 20;
     private static final long GIB = 1L << 30;
 
-    /** Chunks 1 and 2 of {@link #small} are full. */
+    /** A reservation that fills chunks 1 and 2 of {@link #small}. */
     private static final String FILLED =
             reserve(1, item(1, 3, 16, ",\"exclude\":[2,3,4]") + "," + item(1, 3, 16, ",\"exclude\":[1,3,4]"));
 
     @TempDir
     private Path directory;
 
-    /** Begins a scenario that is decided by the newest rules. */
+    /** A first line that makes {@link #explain} run the scenario at the newest feature level. */
     private static final String TODAY = "{\"comment\":\"by the rules of today\"}\n";
 
-    /** Racks of two nodes, two racks a zone, one chunk a node; extent manager 7 is connected. */
+    /**
+     * Returns a scenario that creates two racks per zone, two nodes per rack and one chunk of the given size per node,
+     * and connects extent manager 7.
+     */
     private static String cluster(final int racks, final long bytes) {
         final StringBuilder scenario = new StringBuilder();
         for (int n = 1; n <= 2 * racks; n++) {
@@ -46,7 +49,7 @@ class ExplainCommandTest {
         return scenario + "{\"command\":\"connectEm\",\"em\":7,\"incarnation\":1}\n";
     }
 
-    /** Two racks of two chunks of 64 MiB, of which nothing is kept. */
+    /** Returns a scenario that creates two racks with two 64 MiB chunks each, and disables rebuild headroom. */
     private static String small() {
         return cluster(2, 64 * MIB) + set("REBUILD_HEADROOM", 0);
     }
@@ -76,12 +79,12 @@ class ExplainCommandTest {
 
     private Cli.Result explain(final String scenario, final String... options) throws IOException {
         final Path journal = Files.createTempDirectory(directory, "journal");
-        // Slots are counted since version 0.2.
+        // Slots are not counted at the feature level of version 0.1.
         final ScenarioJournal log = scenario.contains("takesSlots") || scenario.startsWith(TODAY)
                 ? ScenarioJournal.ofToday(journal, scenario)
                 : ScenarioJournal.write(journal, scenario);
         final List<String> args = new ArrayList<>(List.of("explain", "--position", Long.toString(log.last())));
-        // It makes several engines, and each clears all its tables.
+        // Use small tables: the command creates several engines, and each clears all its tables.
         args.addAll(
                 List.of("-Dlimits.space-rows=32768", "-Dlimits.staged-rows=16384", "-Dlimits.reservation-rows=32768"));
         args.addAll(List.of(options));
@@ -109,7 +112,7 @@ class ExplainCommandTest {
         return ways;
     }
 
-    /** Does what a way out says; its last line is the request, which must be granted. */
+    /** Runs a scenario that applies a suggested remedy, and asserts that the request on its last line is granted. */
     private void shouldGrant(final String scenario) throws IOException {
         final ScenarioJournal log = ScenarioJournal.write(Files.createTempDirectory(directory, "journal"), scenario);
         assertThat(log.lastReply().get("result").stringValue()).isEqualTo("OK");
@@ -156,7 +159,7 @@ class ExplainCommandTest {
         return small() + set("REPOSITION_LIMIT_PER_CHUNK", 1);
     }
 
-    /** Takes a slot at its source and at its destination. */
+    /** Returns a rebuild request that takes a slot at its source and at its destination. */
     private static String rebuild(final String sources, final String exclude) {
         return """
                 {"command":"reserveForReposition","em":7,"version":2,"kind":"RECOVER","takesSlots":true,"items":[\
@@ -457,7 +460,7 @@ class ExplainCommandTest {
                 .endsWith("; restore the directory from a snapshot, a replica or a backup");
     }
 
-    /** Changes the first place where a text stands in the journal. */
+    /** Corrupts the journal by flipping one bit in the first occurrence of the text. */
     private void damage(final String text) throws IOException {
         try (Stream<Path> files = Files.walk(directory.resolve("journal"))) {
             for (final Path file : files.filter(Files::isRegularFile).toList()) {

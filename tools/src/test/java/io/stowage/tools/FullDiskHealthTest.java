@@ -28,10 +28,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator is told while the disk of a server is full. On a small file system in memory, which takes the right to mount. */
+/**
+ * Tests the health output and metrics while a server's disk is full. Uses a small in-memory file system, and is skipped
+ * without permission to mount one.
+ */
 @Timeout(300)
 class FullDiskHealthTest {
-    /** Only the ballast takes memory: a member's archive wants this much free. */
+    /** A member's archive needs this much free space. Only what is written, mainly the filler file, consumes memory. */
     private static final long DISK_BYTES = 256 << 20;
 
     private static final long NEEDED_BYTES = 224 << 20;
@@ -122,7 +125,7 @@ class FullDiskHealthTest {
                         "SERVER_DISK_FULL",
                         effect + ": the disk of " + disk.root().resolve("data"),
                         "free space on that disk")
-                // The server may have looked while the disk was being filled: any figure up to the limit is right.
+                // The server may have measured while the disk was being filled, so any value up to the limit is valid.
                 .containsPattern("has (2[01][0-9]|22[0-4])(\\.[0-9])? MiB free, 224(\\.0)? MiB are needed");
         assertThat(Cli.run("status", "--timeout", "60", "--connect", address)
                         .out()

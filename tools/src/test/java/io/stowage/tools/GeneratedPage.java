@@ -6,13 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A reference page with a written introduction and a generated remainder. */
+/** Checks or regenerates the generated part of a reference page, which follows its introduction and a marker line. */
 public final class GeneratedPage {
     private static final String MARKER_END = "Do not edit below this line. -->\n";
 
     private GeneratedPage() {}
 
-    /** Compares the generated part with the code; {@code WRITE_REFERENCE=yes} in the environment rewrites it first. */
+    /**
+     * Asserts that the generated part of the named page in {@code docs/reference} equals {@code generated}. With
+     * {@code WRITE_REFERENCE=yes} in the environment, rewrites that part first.
+     */
     public static void assertUpToDate(final String name, final CharSequence generated) throws IOException {
         final Path page = Path.of("..", "docs", "reference", name);
         final String text = Files.readString(page);

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Looking into the journal that a server left, and into that of a running one. */
+/**
+ * Tests {@code stowage journal verify}, {@code dump} and {@code stat} on the journals of stopped and running servers.
+ */
 @Timeout(300)
 class JournalCommandTest {
     @TempDir
@@ -36,7 +38,7 @@ class JournalCommandTest {
         final List<String> dump =
                 Cli.run("journal", "dump", directory.toString()).text().lines().toList();
 
-        // then: the three agree
+        // then: verify, stat and dump agree
         assertThat(verified.get("ok").booleanValue()).isTrue();
         assertThat(verified.get("tornBytes").longValue()).isZero();
         assertThat(verified.get("stateHash").stringValue()).matches("[0-9a-f]{16}");
@@ -155,7 +157,7 @@ class JournalCommandTest {
         assertThat(commands("--em", "7"))
                 .containsExactly(
                         "ConnectEm", "ReserveForAllocation", "ReportSpaceBegin", "ReportSpaceRows", "ReportSpaceEnd");
-        // An extent manager's id is none of a chunk's.
+        // --em must not match a chunk that has the same ID.
         assertThat(commands("--em", "1")).isEmpty();
     }
 
@@ -232,7 +234,7 @@ class JournalCommandTest {
         }
         assertThat(entries).isEqualTo(stat.get("entries").longValue());
         assertThat(bytes).isEqualTo(stat.get("logBytes").longValue());
-        // An entry a batch.
+        // Each batch holds one entry.
         assertThat(stat.get("entriesPerBatch").toString())
                 .isEqualTo("[{\"least\":1,\"most\":1,\"batches\":" + entries + "}]");
         assertThat(stat.get("damage").isNull()).isTrue();

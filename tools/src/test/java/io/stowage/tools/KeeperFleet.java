@@ -38,8 +38,8 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Storage daemons and an extent manager with the real SDK, driven by one thread of this process. Node n is named "n" and its number, and has chunk n. The
- * extent table is in memory, and copies move no bytes.
+ * A test fixture that runs storage daemons and an extent manager with the real SDK on one background thread. Node 1 is
+ * named {@code n1} and has chunk 1, and so on. The extent table is in memory, and copies move no data.
  */
 final class KeeperFleet implements AutoCloseable {
     static final int EM = 7;
@@ -59,7 +59,11 @@ final class KeeperFleet implements AutoCloseable {
     private long incarnation;
     private long lastExtent;
 
-    /** @param racks of the nodes, in zone z1. */
+    /**
+     * Starts one node for each rack name given, and waits until all chunks are healthy.
+     *
+     * @param racks the rack of each node; all are in zone z1.
+     */
     KeeperFleet(final TestServer server, final String... racks) {
         this.racks = racks.clone();
         server.run("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "5min");
@@ -110,7 +114,7 @@ final class KeeperFleet implements AutoCloseable {
         }
     }
 
-    /** The nodes with current segments, by extent. */
+    /** Returns the nodes that hold each extent's up-to-date segments, keyed by extent ID. */
     Map<Long, List<Integer>> placement() {
         return call(() -> extents.values().stream().collect(Collectors.toMap(Extent::id, Extent::currentChunks)));
     }
@@ -119,14 +123,14 @@ final class KeeperFleet implements AutoCloseable {
         assertThat(call(() -> keeper.markStale(extent, node))).isTrue();
     }
 
-    /** No copy ends until the result is run. */
+    /** Makes new copies hang until the returned action is run. */
     Runnable blockCopies() {
         final CompletableFuture<Long> blocked = new CompletableFuture<>();
         copies = blocked;
         return () -> blocked.complete(0L);
     }
 
-    /** From now on the extent manager answers nothing. */
+    /** Stops polling the clients, so that the extent manager and the storage daemons become unresponsive. */
     void freeze() {
         polling.cancel(false);
         call(() -> 0);

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * The launcher passes the virtual machine what the build passes to the tests, which alone check each access to a table and the order
- * in which fields are accessed.
+ * Checks that the launcher passes the JVM the same flags as the build passes to tests, plus a compiler flag and the
+ * flags that disable table bounds checks and SBE field order checks. Those checks must stay enabled in tests.
  */
 class LauncherOptionsTest {
     private static final Pattern FLAGS = Pattern.compile("<stowage\\.jvm\\.flags>([^<]*)</stowage\\.jvm\\.flags>");

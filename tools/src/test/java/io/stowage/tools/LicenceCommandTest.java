@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The licence on the command line, in the findings, and in every figure of free space. */
+/** Tests the {@code stowage licence} commands, and the licence's effect on health findings and reported free space. */
 @Timeout(300)
 class LicenceCommandTest {
     @TempDir

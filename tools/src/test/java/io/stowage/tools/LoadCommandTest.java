@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** IOPS and bandwidth at every level. Chunk 3 does not measure its load. */
+/**
+ * Tests {@code stowage load}, which sums IOPS and bandwidth by chunk, node, pool, zone and cluster. Chunk 3 reports no
+ * load.
+ */
 @Timeout(300)
 class LoadCommandTest {
     private static final String KEEP_ALIVES = """

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of the page on a lost state, as they stand there, and what else {@code chunk register --id} has to do. */
+/**
+ * Runs the commands that {@code docs/operating/backup.md} gives for recovering from a lost state, and tests the error
+ * cases of {@code chunk register --id}.
+ */
 @Timeout(300)
 class LostStateTest {
     private static final Path PAGE = Path.of("..", "docs", "operating", "backup.md");
@@ -61,7 +64,7 @@ class LostStateTest {
             play(CHUNK.replace("@", "1") + CHUNK.replace("@", "2"));
             assertThat(step("chunk list").text()).contains("10.0.0.1", "10.0.0.2");
 
-            // The third chunk comes too early, and without its id.
+            // The third chunk registers too early, without its former ID.
             final int newcomer = run("chunk", "register", "10.0.0.3:10201", "--pool", "fast", "--json")
                     .json()
                     .get("chunk")
@@ -114,7 +117,7 @@ class LostStateTest {
         return REPORT.replace("@", "" + attempt).replace("RESULT", result);
     }
 
-    /** Runs the next command of the page. */
+    /** Runs the page's next command with the extra arguments, after asserting that it starts with {@code command}. */
     private Cli.Result step(final String command, final String... more) {
         final String line = steps.remove();
         assertThat(line).startsWith("stowage " + command);

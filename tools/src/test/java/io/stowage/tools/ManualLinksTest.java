@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every link of the manual leads to a file and a heading that exist, and the index reaches every page. */
+/**
+ * Checks that every relative link in the manual leads to an existing file and heading, and that an index lists every
+ * page.
+ */
 class ManualLinksTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Path DOCS = ROOT.resolve("docs");
@@ -88,7 +91,7 @@ class ManualLinksTest {
                 : page.resolveSibling(link.split("#", -1)[0]).normalize();
     }
 
-    /** As GitHub derives them from the headings. */
+    /** Returns the anchors that GitHub derives from the page's headings. */
     private static Stream<String> anchors(final Path page) {
         return HEADING.matcher(prose(page))
                 .results()

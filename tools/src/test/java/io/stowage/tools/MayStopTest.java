@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** {@code node may-stop} and {@code node unlock} with an extent manager that counts. Racks r1 to r3 have two nodes each, and a replica of each of 12 extents. */
+/**
+ * Tests {@code node may-stop} and {@code node unlock} with a real keeper that answers stop checks. Racks r1 to r3 each
+ * have two nodes and one replica of each of 12 extents.
+ */
 @Tag("slow")
 @Timeout(300)
 class MayStopTest {

@@ -20,7 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** Hints for people who know other programs: each leads to a command that there is. */
+/**
+ * Tests the hints for commands and options that users know from other tools, and that every command named in a hint
+ * exists.
+ */
 class MeantTest {
     private static final Pattern COMMAND = Pattern.compile("['`]stowage ([a-z -]+)");
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The manual's metrics, dashboard and alerts are those of the program. */
+/** Checks that the manual's metrics table, dashboard and alerts match the metrics that the server exports. */
 class MonitoringPageTest {
     private static final Path PAGE = Path.of("..", "docs", "reference", "metrics.md");
     private static final Path FILES = Path.of("..", "docs", "monitoring");
@@ -32,7 +32,7 @@ class MonitoringPageTest {
         final StringBuilder table =
                 new StringBuilder(START).append("\n| metric | labels | tells |\n| --- | --- | --- |\n");
         for (final Metric metric : metrics()) {
-            // Told for each chunk too, which the page says once.
+            // The page mentions the per-chunk variants once instead of listing them.
             if (metric.labels().contains("chunk")) {
                 continue;
             }
@@ -74,7 +74,7 @@ class MonitoringPageTest {
         assertThat(asked).isNotEmpty().isSubsetOf(known);
     }
 
-    /** Where Prometheus is installed: its own tool knows best. */
+    /** Validates the configuration and alerts with {@code promtool}. Skipped if it is not installed. */
     @Test
     void shouldHaveAlertsThatPrometheusUnderstands() throws IOException {
         Subprocess.assumeInstalled("promtool");

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Replacing and removing disks and nodes, with an extent manager that moves only when it is told to. Chunks 1 to 3 are on n1 to n3. */
+/**
+ * Tests the commands that replace, remove, drain and rebalance disks and nodes. The tests simulate data movement by
+ * sending an extent manager's space reports. Chunks 1 to 3 are on nodes n1 to n3.
+ */
 @Timeout(300)
 class NodeWorkTest {
     private static final long GIB = 1L << 30;
@@ -258,7 +261,7 @@ class NodeWorkTest {
                 """.formatted(10_200 + chunk, chunk, gib * GIB).replace("@", Integer.toString(node)));
     }
 
-    /** The extent manager reports so many segments of 1 GiB on each of these chunks. */
+    /** Sends a space report with the given number of 1 GiB segments on each of the given chunks. */
     private void holds(final int segments, final int... chunks) {
         final List<String> rows = new ArrayList<>();
         for (final int chunk : chunks) {

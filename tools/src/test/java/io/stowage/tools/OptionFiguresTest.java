@@ -10,7 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.ParseResult;
 
-/** Figures in options are read as those of the configuration are; nothing is run. */
+/**
+ * Checks that numeric options accept the same units and notations as the configuration file. Commands are parsed but
+ * not run.
+ */
 class OptionFiguresTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.ParseResult;
 
-/** The parser writes its warnings to {@link System#err}, bypassing the terminal. */
+/**
+ * Checks that the option parser prints no warnings. It writes them directly to {@link System#err}, so this test
+ * replaces that stream and must run in isolation.
+ */
 @Isolated
 class ParserWarningsTest {
     @ParameterizedTest

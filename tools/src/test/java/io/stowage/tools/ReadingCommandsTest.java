@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/** Commands that only look at a cluster, or are refused: they change nothing, and share one server. */
+/** Tests commands that are read-only or are refused. They change no state, so all tests share one server. */
 @Timeout(300)
 class ReadingCommandsTest {
     private static final long TIB = 1L << 40;
@@ -26,7 +26,7 @@ class ReadingCommandsTest {
     @BeforeAll
     static void launch() {
         server = TestServer.launch(directory);
-        // Nobody keeps the chunks alive, and a busy machine takes its time.
+        // The chunks send no further keepalives, and must not time out on a slow machine.
         server.run("config", "set", "RECOVER_DELAY_MS", "2h").text();
         server.run("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "1h").text();
         server.fill();

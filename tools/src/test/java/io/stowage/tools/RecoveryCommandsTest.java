@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** What runs on the chunks, what is missing, and what all daemons can do, as operators see and steer it. */
+/** Tests the commands for recovery status, reposition slots, capabilities and probe peers. */
 @Timeout(300)
 class RecoveryCommandsTest {
     @TempDir

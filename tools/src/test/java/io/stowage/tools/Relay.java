@@ -8,7 +8,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Forwards TLS connections to a loopback port, and can cut or lose answers. */
+/** A TCP proxy that forwards TLS connections to a loopback port, and can truncate or drop the server's responses. */
 public final class Relay implements AutoCloseable {
     private static final int RECORD_HEADER_LENGTH = 5;
     private static final int ENCRYPTED_RECORD = 23;
@@ -33,12 +33,14 @@ public final class Relay implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /** Of the next answer of at least this length only the first half arrives. */
+    /**
+     * Forwards only the first half of the next response of at least {@code length} bytes, then closes its connection.
+     */
     public void cutAnswerOf(final int length) {
         cutLength.set(length);
     }
 
-    /** Once a client has sent more than this many encrypted records, its answers are lost. */
+    /** Drops all responses on a connection once its client has sent more than this many encrypted TLS records. */
     public void loseAnswersAfter(final int records) {
         answeredRecords = records;
     }

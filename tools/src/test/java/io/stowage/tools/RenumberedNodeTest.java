@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The id that a disk carries wins over the address at which an agent finds it. */
+/**
+ * Checks that a disk keeps the chunk ID in its identity file when its node changes address, or when it moves to another
+ * node.
+ */
 @Timeout(300)
 @Tag("slow")
 class RenumberedNodeTest {
@@ -73,7 +76,10 @@ class RenumberedNodeTest {
         }
     }
 
-    /** Runs an agent until its disks carry its address, and are healthy there. */
+    /**
+     * Runs an agent until the disks' identity files contain its IP address and their chunks are healthy at that
+     * address.
+     */
     private void runAgent(final TestServer server, final String name, final String ip, final String... disks)
             throws IOException, InterruptedException {
         final List<String> args = new ArrayList<>(List.of("agent", "--connect", server.endpoint(), "--timeout", "60"));

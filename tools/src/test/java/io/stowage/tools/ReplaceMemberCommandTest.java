@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code cluster replace-member} and {@code backup} refuse before they copy anything: each time they say what to do. */
+/**
+ * Tests the checks that {@code cluster replace-member} and {@code cluster backup} make before copying anything. Each
+ * error message must say what to do.
+ */
 @Timeout(120)
 @Tag("slow")
 class ReplaceMemberCommandTest {
@@ -43,7 +46,7 @@ class ReplaceMemberCommandTest {
 
     @Test
     void shouldSayWhereTheNameOfTheMemberHasToLead() {
-        // An address for documentation, which no machine has.
+        // 192.0.2.1 is reserved for documentation, so it is never a local address.
         assertThat(replace(2, member(2, "0=127.0.0.1:21990,1=127.0.0.1:21980,2=192.0.2.1:21970")))
                 .contains("resolves to 192.0.2.1, which is not this machine", "point the name to this machine");
     }

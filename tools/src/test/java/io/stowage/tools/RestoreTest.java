@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One server from the directory of one; a cluster's backup is restored in {@link ReturningMembersTest}. */
+/**
+ * Tests restoring a standalone server from a copy of its data directory. {@link ReturningMembersTest} covers restoring
+ * a cluster's backup.
+ */
 @Timeout(300)
 class RestoreTest {
     @TempDir
@@ -64,7 +67,7 @@ class RestoreTest {
             assertThat(server.clusterId()).isEqualTo(cluster);
             assertThat(server.run("chunk", "list", "--json", "--connect", "ipc").json())
                     .hasSize(3);
-            // Id 4 may have been given since the backup.
+            // New chunk IDs skip ahead, because ID 4 may have been assigned after the backup.
             assertThat(server.run("chunk", "register", "10.0.0.1:10202", "--json", "--connect", "ipc")
                             .json()
                             .get("chunk")
@@ -88,7 +91,11 @@ class RestoreTest {
                 .isEqualTo(readOnly);
     }
 
-    /** Extent manager 8 has never reported, as that of 'stowage alloc': nobody waits for it. */
+    /**
+     * Asserts that STATE_RESTORED is reported until extent manager 7 has sent a report and every chunk a keepalive. The
+     * server does not wait for extent manager 8, which has never reported, like the one that {@code stowage alloc}
+     * uses.
+     */
     private static void requireToldUntilAllHaveSpoken(final TestServer server) {
         assertThat(health(server))
                 .contains(

@@ -39,7 +39,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** One cluster of three in this process, which never gets a command: a follower comes back, the majority goes, and the rest is adopted. */
+/**
+ * Runs ordered tests on one in-process cluster of three members that never receives a command: a follower restarts, a
+ * backup is restored, the majority is lost, and a new cluster adopts the remaining member's state.
+ */
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -151,7 +154,7 @@ class ReturningMembersTest {
         members.get(2).close();
         await(() -> !isReady(0), "it is ready without a majority");
 
-        // then: the one that is left answers no client, and is not called silent for that
+        // then: the remaining member serves no clients, but is not listed as unresponsive
         final JsonNode[] found = new JsonNode[1];
         await(
                 () -> {
@@ -184,7 +187,7 @@ class ReturningMembersTest {
     @Test
     @Order(5)
     void shouldAdoptAClusterThatNeverHadACommandWithAnAdminEndpointForEachMember() {
-        // given: the address of another machine, which nothing here can listen on
+        // given: an admin endpoint with another machine's address, which cannot be bound here
         CloseHelper.closeAll(members);
         final List<String> command = new ArrayList<>(List.of("cluster", "adopt", "--json"));
         command.addAll(List.of("--from", directory("old", 0).toString()));
@@ -218,7 +221,7 @@ class ReturningMembersTest {
                 == 200;
     }
 
-    /** The only one, of a cluster that gives no answer. */
+    /** Runs {@code stowage health} against the unavailable cluster, and returns its first finding. */
     private JsonNode finding() {
         final Cli.Result health = Cli.run(
                 "health",

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** {@code node roll}. Its command only writes a log; the test restarts the daemons afterwards, as an asynchronous reboot would. */
+/**
+ * Tests {@code node roll}. The {@code --run} command usually just appends to a log; the test restarts the daemons
+ * afterwards, as an asynchronous reboot would.
+ */
 @Tag("slow")
 @Timeout(300)
 class RollTest {
@@ -105,7 +108,7 @@ class RollTest {
         assertThat(server.nodesInMaintenance()).containsExactly("n3", "n4");
         assertThat(roll().complaint(ExitCode.FAILED)).contains("node roll (stopped)");
 
-        // No repair can end, so a roll that gave up the hold first would wait for ever.
+        // Copies are blocked, so a roll that first released the stop lock would wait for the repair forever.
         final Runnable finishCopies = fleet.blockCopies();
         final List<Integer> nodes = Objects.requireNonNull(fleet.placement().get(1L));
         fleet.markStale(1, nodes.contains(3) ? 3 : 4);

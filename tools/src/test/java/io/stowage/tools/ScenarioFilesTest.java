@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Scenario files on a fresh engine, by the command. */
+/** Tests {@code stowage scenario}, which runs a scenario file on a fresh engine. */
 @Timeout(120)
 class ScenarioFilesTest {
     private static final Path FIRST_STEPS = Path.of("..", "docs", "scenarios", "first-steps.jsonl");

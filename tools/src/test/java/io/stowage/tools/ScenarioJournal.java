@@ -20,7 +20,7 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import tools.jackson.databind.JsonNode;
 
-/** A journal with the log of a scenario: always the same positions, times and choices. */
+/** A test journal written from a scenario, so that its positions, timestamps and placements are deterministic. */
 final class ScenarioJournal {
     private final List<LogEntry> entries;
     private final List<JsonNode> replies;
@@ -30,12 +30,18 @@ final class ScenarioJournal {
         this.replies = replies;
     }
 
-    /** Runs a scenario and writes its log into a directory, an entry a batch; whoever reads it decides as version 0.1 did. */
+    /**
+     * Runs a scenario and writes its log as a journal, one entry per batch. The journal does not raise the feature
+     * level, so it is replayed with the rules of version 0.1.
+     */
     static ScenarioJournal write(final Path directory, final String scenario) throws IOException {
         return write(directory, scenario, false);
     }
 
-    /** The same as a server of today writes it: its log raises the level of the rules first. */
+    /**
+     * Runs a scenario and writes its log as a journal that first raises the feature level to the newest, as a current
+     * server does.
+     */
     static ScenarioJournal ofToday(final Path directory, final String scenario) throws IOException {
         return write(directory, scenario, true);
     }
@@ -80,17 +86,17 @@ final class ScenarioJournal {
         }
     }
 
-    /** Position of the last entry of the scenario. */
+    /** Returns the log position of the last entry. */
     long last() {
         return entries.getLast().position();
     }
 
-    /** Position of an entry, counted from the end: 0 is the last. */
+    /** Returns the log position of an entry counted from the end, where 0 is the last. */
     long fromEnd(final int count) {
         return entries.get(entries.size() - 1 - count).position();
     }
 
-    /** The reply to the last line. */
+    /** Returns the reply to the scenario's last line. */
     JsonNode lastReply() {
         return replies.getLast();
     }

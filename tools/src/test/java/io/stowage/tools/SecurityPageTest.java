@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the manual promises of each door is shown by a test that exists. */
+/** Checks that every security claim about a listener in {@code docs/internals/threats.md} cites an existing test. */
 class SecurityPageTest {
     private static final Path PAGE = Path.of("..", "docs", "internals", "threats.md");
     private static final Pattern NAMED = Pattern.compile("`(\\w+(?:Test|IT)(\\.\\w+)?)`");

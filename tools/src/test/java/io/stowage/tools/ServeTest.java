@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Preparing a directory, and starting a server on it, or not. */
+/**
+ * Tests {@code stowage init} and {@code stowage serve}, including the errors when a server cannot start or is not
+ * running.
+ */
 @Timeout(300)
 class ServeTest {
     @TempDir
@@ -40,7 +43,7 @@ class ServeTest {
                         + prepared.get("directory").stringValue() + "\\E on shared memory and UDP \\S+:\\d+\n");
     }
 
-    /** As the Debian package makes them, from the data directory to /etc. */
+    /** The Debian package creates such symbolic links, from the data directory to /etc. */
     @Test
     void shouldPrepareTheFilesThatLinksLeadTo() throws IOException {
         // given
@@ -104,7 +107,7 @@ class ServeTest {
 
     @Test
     void shouldRefuseADirectoryThatCannotBeMade() throws IOException {
-        // Root passes all permission bits, so a file stands where the directory should be: nobody can make it.
+        // Root ignores permission bits, so use a regular file as the parent to make the creation fail for every user.
         final Path file = Files.writeString(scratch.resolve("file"), "not a directory");
 
         assertThat(Cli.run("serve", "--dir", file.resolve("data").toString(), "--port", "0", "--seconds", "1")
@@ -152,7 +155,7 @@ class ServeTest {
 
             assertThat(Cli.run("status", "--dir", stopped.toString()).complaint(ExitCode.FAILED))
                     .startsWith("stowage: the server of " + stopped + " is not running; start it");
-            // A directory without a server of its own, as that of an agent.
+            // A directory without a server of its own, such as an agent's, may connect to the other server.
             assertThat(Cli.run(status).text()).contains(other.clusterId());
 
             Files.writeString(client.resolve("stowage.conf"), itsPort + "server.cluster-id = \"" + cluster + '"');

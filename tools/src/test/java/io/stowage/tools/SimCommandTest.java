@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/** Simulations by the command: one, a range, a swarm; with and without a broken law. */
+/** Tests {@code stowage sim} with one seed, a range of seeds and a swarm, with and without an invariant violation. */
 @Timeout(120)
 class SimCommandTest {
     @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Snapshots by command, and the state at any point of a journal. */
+/** Tests {@code stowage snapshot}, and replaying or exporting the state at any point of a journal. */
 @Timeout(300)
 class SnapshotCommandTest {
     private static final String SMALL = "-Dlimits.chunks=64";

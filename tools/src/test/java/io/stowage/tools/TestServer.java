@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A server in this process, for commands that speak to one over shared memory. */
+/** An in-process standalone server, with methods that run commands against it over shared memory. */
 public final class TestServer implements AutoCloseable {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
@@ -29,7 +29,7 @@ public final class TestServer implements AutoCloseable {
         this.server = server;
     }
 
-    /** On a free UDP port of loopback, with generous time-outs. */
+    /** Starts a server on a free loopback UDP port, with generous timeouts. */
     public static TestServer launch(final Path directory) {
         return launch(directory, UpgradePolicy.AUTO);
     }
@@ -43,14 +43,14 @@ public final class TestServer implements AutoCloseable {
                 .endpoint("localhost:0");
         context.media().termBufferLength(1 << 20).livenessTimeoutNs(TimeUnit.SECONDS.toNanos(60));
         context.sessions()
-                // A driver writes counters for all of them at its start: 80 MiB for the default.
+                // At startup the media driver allocates counters for the maximum number of sessions: 80 MiB by default.
                 .maxSessions(256)
                 .sessionTimeoutNs(TimeUnit.SECONDS.toNanos(60))
                 .handshakeTimeoutNs(TimeUnit.SECONDS.toNanos(30));
         return new TestServer(directory, StandaloneServer.launch(context));
     }
 
-    /** Three nodes of zone z1 with one chunk of 1 TiB each. */
+    /** Registers nodes n1 to n3 in racks r1 to r3 of zone z1, each with one healthy 1 TiB chunk. */
     public TestServer fill() {
         final StringBuilder scenario = new StringBuilder();
         for (int n = 1; n <= 3; n++) {
@@ -108,7 +108,7 @@ public final class TestServer implements AutoCloseable {
                 .toList();
     }
 
-    /** As in {@code 127.0.0.1:40123}. */
+    /** Returns the server's UDP endpoint, such as {@code 127.0.0.1:40123}. */
     public String endpoint() {
         return Objects.requireNonNull(server.endpoint());
     }

@@ -34,7 +34,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands and an agent against a server whose only open port is that for TLS, with certificates made as the manual says. */
+/**
+ * Tests commands and an agent that connect to a server over TLS, with certificates created by the manual's commands.
+ */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TlsCommandsTest {

@@ -42,14 +42,20 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** What three members with TLS report about their credentials, and what one answers without a majority. */
+/**
+ * Tests a three-member cluster with TLS: warnings about certificates and secrets, leadership transfer, and a member's
+ * responses without a majority.
+ */
 @Tag("slow")
 @Timeout(600)
 class TlsMembersTest {
     private static final int MEMBERS = 3;
     private static final int PORTS_APART = 10;
 
-    /** The end of the TLS handshake, the connect request, and the response to the challenge. */
+    /**
+     * The encrypted records that a client sends to open a session: the end of the TLS handshake, the connect request,
+     * and the challenge response.
+     */
     private static final int HANDSHAKE_RECORDS = 3;
 
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(Long.getLong("tests.patience", 120));
@@ -88,7 +94,7 @@ class TlsMembersTest {
         final String member = "    member " + id + ": ";
         final Path secrets = directory(id).resolve("secrets");
 
-        // when: a certificate arrives without its key, and others may read the secrets
+        // when: a new certificate is installed without its key, and the secrets file becomes world-readable
         final Authority.Issued brief = authority.issue("brief", "/CN=server", "DNS:localhost", 3);
         copy(brief.certificate(), id, "tls.crt");
         Files.setPosixFilePermissions(secrets, PosixFilePermissions.fromString("rw-r--r--"));
@@ -99,7 +105,7 @@ class TlsMembersTest {
                         && health.contains(member + "its TLS files and its secrets file"));
         assertThat(metrics(id)).contains("\nstowage_reload_failed 1.0\n");
 
-        // when: both are repaired, and the CA is one that expires soon
+        // when: both problems are fixed, but the certificate and its CA expire soon
         Files.setPosixFilePermissions(secrets, PosixFilePermissions.fromString("rw-------"));
         copy(brief.key(), id, "tls.key");
         authority.openssl("req -x509 -key ca.key -out brief-ca.crt -days 5 -subj /CN=ca");
@@ -113,7 +119,7 @@ class TlsMembersTest {
                 .contains("\nstowage_reload_failed 0.0\n")
                 .containsPattern("\nstowage_tls_ca_expiry_timestamp_seconds [1-9]");
 
-        // when: they are renewed while the member is stopped
+        // when: the certificates are renewed while the member is stopped
         members.get(id).close();
         final Authority.Issued renewed = authority.server();
         copy(renewed.certificate(), id, "tls.crt");
@@ -175,7 +181,7 @@ class TlsMembersTest {
         await(() -> overTls("health").out(), health -> health.contains("member " + first + ": expired"));
     }
 
-    /** The old leader closes its TLS connections as it leaves, sometimes before it has sent its reply. */
+    /** The old leader closes its TLS connections when it steps down, sometimes before it has sent its reply. */
     @Test
     void shouldReportALeadershipTransferWhoseReplyIsLost() throws IOException {
         final int from = leader();
@@ -206,7 +212,7 @@ class TlsMembersTest {
     }
 
     private void assertNoMajority(final int survivor) {
-        // The leader goes last, so that no other member is elected meanwhile.
+        // Stop the leader last, so that no other member is elected meanwhile.
         final int leader = leader();
         IntStream.rangeClosed(1, MEMBERS)
                 .map(step -> (leader + step) % MEMBERS)
@@ -227,7 +233,7 @@ class TlsMembersTest {
                 complaint -> complaint.contains(tlsPort(survivor) + ": no majority"));
         assertThat(overTls("cluster", "snapshot").complaint(ExitCode.FAILED)).contains("no majority");
 
-        // when: one returns
+        // when: one member restarts, which restores the majority
         final int other = (survivor + 1) % MEMBERS;
         members.set(other, launch(other));
         await(() -> https(survivor), answer -> answer.startsWith("200 ") || answer.startsWith("307 "));
@@ -282,7 +288,7 @@ class TlsMembersTest {
                 .toArray(String[]::new));
     }
 
-    /** Status and body of the answer to a query. */
+    /** Requests {@code /v1/status} from the member, and returns the HTTP status followed by the body. */
     private String https(final int id) {
         try {
             final HttpsURLConnection connection =

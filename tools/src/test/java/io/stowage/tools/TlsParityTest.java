@@ -23,10 +23,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Every command works over TLS as over Aeron. A new command fails this test until it is in one of the three lists. */
+/**
+ * Checks that every command gives the same result over TLS as over Aeron. A new command fails this test until it is
+ * added to {@code LOCAL}, {@code TESTED_ELSEWHERE} or {@code SCRIPT}.
+ */
 @Timeout(600)
 class TlsParityTest {
-    /** They run a server, or work on the files of this machine. */
+    /** Commands without TLS options, because they run a server or work on local files. */
     private static final Set<String> LOCAL = Set.of(
             "up",
             "init",
@@ -46,7 +49,10 @@ class TlsParityTest {
             "cluster adopt",
             "cluster replace-member");
 
-    /** They need members or an agent: see {@code SecureClusterIT}, {@code TlsCommandsTest} and {@code RollIT}. */
+    /**
+     * Commands that need cluster members or an agent. See {@code SecureClusterIT}, {@code TlsCommandsTest} and
+     * {@code RollIT}.
+     */
     private static final Set<String> TESTED_ELSEWHERE = Set.of(
             "cluster status",
             "cluster leader",
@@ -57,7 +63,10 @@ class TlsParityTest {
             "agent",
             "node roll");
 
-    /** Run in this order on two servers. A line that starts with ! has to fail. */
+    /**
+     * Commands that run in this order on two servers, one over Aeron and one over TLS. A line that starts with ! must
+     * fail.
+     */
     private static final List<String> SCRIPT = """
             config set CHUNK_SESSION_TIMEOUT_MS 1h
             config set EM_SESSION_TIMEOUT_MS 1h
@@ -201,7 +210,7 @@ class TlsParityTest {
         return StandaloneServer.launch(context);
     }
 
-    /** Five nodes with one healthy chunk each. */
+    /** Returns a scenario that registers five nodes with one healthy chunk each. */
     private static String fleet() {
         return IntStream.rangeClosed(1, 5)
                 .mapToObj(n -> """
@@ -220,7 +229,10 @@ class TlsParityTest {
         return new Cli.Result(result.status(), masked(result.out()), masked(result.err()));
     }
 
-    /** Without what differs between two servers: ports, times, log positions and the random order of replicas. */
+    /**
+     * Masks the output that differs between any two servers: ports, times, log positions and the random order of
+     * replicas.
+     */
     private static String masked(final String text) {
         return text.replaceAll("localhost:\\d+|the server of [^\\s:]+", "SERVER")
                 .replaceAll("\\d(, \\d){4}", "ALL CHUNKS")

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Three members in this process: another one leads when it is asked for, and only where another one can. The console of one that follows tells of it. */
+/**
+ * Tests {@code cluster transfer-leader} with three in-process members: leadership moves on request, but only if another
+ * member can be elected. Also checks what a follower's console shows meanwhile.
+ */
 @Timeout(600)
 @Tag("slow")
 class TransferLeaderTest {
@@ -78,7 +81,7 @@ class TransferLeaderTest {
         assertThat(second).isNotEqualTo(first);
         await(() -> leader() == second, "member " + second + " does not lead");
 
-        // when: the third is not there to elect with
+        // when: the third member is stopped, so no other leader could be elected
         await(() -> members.get(first).leaderMember() == second, "member " + first + " did not come back");
         members.stream()
                 .filter(member -> member.memberId() != first && member.memberId() != second)
@@ -95,7 +98,7 @@ class TransferLeaderTest {
                 .contains("seen by member " + first + ", a follower", "1 member of 3 unresponsive", "No chunks yet");
         assertThat(page(second, "/metrics")).contains("\nstowage_handshakes_refused_total 0.0\n");
 
-        // when, then: the follower is left alone
+        // when, then: the leader stops too, leaving only the follower
         members.get(second).close();
         await(() -> page(first, "/").contains("This member is cut off"), "the console does not say it");
         assertThat(page(first, "/")).contains("2 members of 3 unresponsive").doesNotContain("No chunks yet");

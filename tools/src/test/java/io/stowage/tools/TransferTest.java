@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A state of whatever system, as lines of text: into a data directory and out again. */
+/**
+ * Tests {@code stowage import} and {@code stowage export}, which convert between JSON lines and a data directory's
+ * state.
+ */
 class TransferTest {
     private static final List<String> STATE = List.of("""
             {"command":"setConfig","key":"THIN_BLOCK_BYTES","value":65536}""", """

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** Commands that need no server, and wrong usage: status 2 and one line that helps. */
+/** Tests commands that need no server, and usage errors, which must exit with status 2 and print one helpful line. */
 @Timeout(120)
 class UsageTest {
     private static final Terminal SILENT = new Terminal(
@@ -189,7 +189,10 @@ class UsageTest {
         assertThat(Cli.run("probe", "--timeout", "0").err()).contains("--timeout takes from 0.001 to 120 seconds");
     }
 
-    /** Which command is built depends on its name, which stands in two places. */
+    /**
+     * Each command's name appears both in the table that selects the class to instantiate and in that class's
+     * annotation. The two must match.
+     */
     @Test
     void shouldCallEachCommandWhatItCallsItself() {
         Stowage.commandLine(SILENT)

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The same history under another configuration. */
+/**
+ * Tests {@code stowage journal what-if}, which replays a journal with different settings and compares the result with
+ * the original history.
+ */
 @Timeout(300)
 class WhatIfCommandTest {
     private static final long GIB = 1L << 30;
@@ -20,7 +23,10 @@ class WhatIfCommandTest {
     @TempDir
     private Path directory;
 
-    /** Six chunks of 8 GiB, each on a node and in a rack of its own; extent manager 7. */
+    /**
+     * Returns a scenario that creates six 8 GiB chunks in separate nodes and racks, connects extent manager 7, and
+     * disables rebuild headroom.
+     */
     private static String cluster() {
         final StringBuilder scenario = new StringBuilder();
         for (int n = 1; n <= 6; n++) {
@@ -56,7 +62,10 @@ class WhatIfCommandTest {
         return "{\"command\":\"reportSpace\",\"em\":7,\"version\":" + version + ",\"rows\":[" + rows + "]}\n";
     }
 
-    /** Two times: the second one reports what the first one granted. */
+    /**
+     * Writes a journal with the requests, a space report of what the last one granted, and the lines in {@code after}.
+     * A trial run first finds out which chunks are granted.
+     */
     private ScenarioJournal reported(final String requests, final long version, final String after) throws IOException {
         final Path trial = directory.resolve("trial");
         final ScenarioJournal granted = ScenarioJournal.write(trial, cluster() + requests);
@@ -136,7 +145,8 @@ class WhatIfCommandTest {
 
         final JsonNode other = whatIf("--set", "placement-choices=1");
 
-        // The report is told of other places: it is accepted, and as much is allocated, elsewhere.
+        // The report is mapped to the what-if placements, so it is accepted and the same amount is allocated on other
+        // chunks.
         assertThat(other.get("partAt").longValue()).isLessThan(log.last());
         assertThat(other.get("parting").get("command").stringValue()).startsWith("ReserveForAllocation");
         assertThat(other.get("whatIf").get("refusals"))
@@ -167,7 +177,7 @@ class WhatIfCommandTest {
     void shouldNotHoldWhatTheOtherConfigurationRefuses() throws IOException {
         reported(reserve(3, 8, ""), 2, "");
 
-        // A tenth of each chunk may be filled, 3 segments: 18 of the 24.
+        // Only a tenth of each chunk may be filled, which is 3 segments. So only 18 of the 24 would fit.
         final JsonNode other = whatIf("--set", "HEADROOM_NEW_PPM=90%");
 
         assertThat(other.get("whatIf").get("allocations").toString()).isEqualTo("{\"NO_SPACE\":1}");
@@ -185,7 +195,7 @@ class WhatIfCommandTest {
         final JsonNode kept = whatIf("--set", "HEADROOM_NEW_PPM=5%");
         final JsonNode dropped = whatIf("--set", "HEADROOM_NEW_PPM=5%", "--drop-extra");
 
-        // The history's own 'config set' of it is left out.
+        // The journal's own change of the overridden setting is skipped.
         assertThat(kept.get("settingsLeftOut").longValue()).isEqualTo(1);
         assertThat(allocated(kept.get("asItWas"))).isZero();
         assertThat(allocated(kept.get("whatIf"))).isEqualTo(3 * (256L << 20));
@@ -223,7 +233,7 @@ class WhatIfCommandTest {
 
         final JsonNode same = whatIf("--set", "LOCALITY_LOAD_PPM=70%");
 
-        // Wherever the one segment stands, in the end it takes what was written to it.
+        // Whichever chunk holds the thin segment, it finally counts with the bytes written to it.
         assertThat(allocated(same.get("whatIf"))).isEqualTo(allocated(same.get("asItWas")));
     }
 

@@ -224,7 +224,7 @@ class ChunkProtocolTest {
         protocol.poll(nowNs);
         ack(protocol, takeKeepAlive(), 100);
 
-        // when: the next is due, and the ack of a later one comes
+        // when the second keepalive is sent, and its ack carries a newer fence
         nowNs += SECOND_NS;
         protocol.poll(nowNs);
         final KeepAliveDecoder second = takeKeepAlive();
@@ -254,7 +254,7 @@ class ChunkProtocolTest {
         final ChunkMeasurement second = new ChunkMeasurement();
         protocol.startMeasurement(second);
 
-        // when: it takes a while
+        // when another ack arrives before the second measurement completes
         nowNs += SECOND_NS;
         protocol.poll(nowNs);
         final KeepAliveDecoder repeated = takeKeepAlive();

@@ -15,8 +15,8 @@ import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Judges credentials as a cluster does: frames of the schema; where there is a secret, a challenge is to be answered. A challenged
- * session is asked for again and again, also before its answer is there.
+ * Authenticates sessions like a Stowage cluster: credentials are SBE frames, and the client must answer a challenge if
+ * a secret is set. Aeron polls a challenged session repeatedly, even before the response arrives.
  */
 final class HandshakeAuthenticator implements Authenticator {
     private static final byte[] NO_PRINCIPAL = {};

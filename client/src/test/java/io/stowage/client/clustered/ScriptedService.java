@@ -20,7 +20,10 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Greets each session with a verdict, and answers commands as a test says. Runs on every member; what only followers say is not heard. */
+/**
+ * A clustered service that accepts or refuses each session and replies to commands from the test's script. It runs on
+ * every member, but only the leader's replies reach clients.
+ */
 final class ScriptedService implements ClusteredService {
     private final TestCluster test;
     private final ServerFrames frames = new ServerFrames();

@@ -14,9 +14,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
-/** One or three members of Aeron Cluster on loopback. Set up before {@link #start}; scripts run on threads of the members. */
+/**
+ * An Aeron Cluster of one or three members on the loopback interface. Configure it before {@link #start}. Scripts run
+ * on the members' threads.
+ */
 public final class TestCluster implements AutoCloseable {
-    /** Identity of every cluster made here. */
+    /** The cluster ID of every test cluster. */
     public static final UUID ID = new UUID(0xC1, 0x57);
 
     private static final int NOBODY = -1;
@@ -24,7 +27,7 @@ public final class TestCluster implements AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** What the service says to a new session. */
+    /** The service's reply to a connect request. */
     record Verdict(ResultCode result, Reason reason, String detail) {
         boolean isOk() {
             return result == ResultCode.OK;
@@ -45,7 +48,7 @@ public final class TestCluster implements AutoCloseable {
         ports = IntStream.range(0, size).map(id -> FreePorts.inARow(PORTS_EACH)).toArray();
     }
 
-    /** Without a secret, nobody is challenged. */
+    /** Sets the secret that clients must prove. Without one, clients are not challenged. */
     public TestCluster secret(final byte[] bytes) {
         secret = bytes.clone();
         return this;
@@ -61,12 +64,12 @@ public final class TestCluster implements AutoCloseable {
         return this;
     }
 
-    /** From now on, sessions are refused by the service. */
+    /** Makes the service refuse all later sessions. */
     public void refuse(final ResultCode result, final Reason reason, final String detail) {
         verdict = new Verdict(result, reason, detail);
     }
 
-    /** Starts all members that do not run. */
+    /** Starts every member that is not running. */
     public TestCluster start() {
         for (int id = 0; id < ports.length; id++) {
             if (!running.containsKey(id)) {
@@ -76,7 +79,10 @@ public final class TestCluster implements AutoCloseable {
         return this;
     }
 
-    /** Stops a member in good order; what it logged stays. The others elect at once, as they hear that its log has ended. */
+    /**
+     * Stops a member gracefully and keeps its log. If it was the leader, the others see its log stream end and start an
+     * election immediately.
+     */
     public void stop(final int id) {
         if (leader == id) {
             awaitEndOfElection();
@@ -95,12 +101,12 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** The member that leads; -1 while none does. */
+    /** Returns the leader's member ID, or -1 if there is no leader. */
     public int leader() {
         return leader;
     }
 
-    /** How clients name this cluster. */
+    /** Returns the {@code cluster:} channel that clients connect to. */
     public String channel() {
         return "cluster:"
                 + IntStream.range(0, ports.length)
@@ -125,7 +131,10 @@ public final class TestCluster implements AutoCloseable {
         return verdict;
     }
 
-    /** A lone leader is waited for briefly; of several, none may seem dead because the machine is slow. */
+    /**
+     * Returns the leader heartbeat timeout: short for a single member, and long for several so that a slow machine
+     * causes no election.
+     */
     long electionTimeoutNs() {
         return TimeUnit.SECONDS.toNanos(ports.length == 1 ? 2 : 10);
     }
@@ -138,7 +147,7 @@ public final class TestCluster implements AutoCloseable {
         leader = memberId;
     }
 
-    /** Where clients reach a member: host and port. */
+    /** Returns the {@code host:port} at which clients reach a member. */
     public String ingressEndpoint(final int id) {
         return endpoint(id, 0);
     }
@@ -147,7 +156,10 @@ public final class TestCluster implements AutoCloseable {
         return endpoint(id, PORTS_EACH - 1);
     }
 
-    /** As Aeron Cluster wants them told: id, ingress, consensus, log, catchup and archive. */
+    /**
+     * Returns the member list in Aeron Cluster's format: each member's ID and its ingress, consensus, log, catchup and
+     * archive endpoints.
+     */
     String members() {
         return IntStream.range(0, ports.length)
                 .mapToObj(id -> id + ","

@@ -22,7 +22,10 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
-/** A running member: media driver, archive, consensus module and service, small and patient, for a machine that is shared. */
+/**
+ * A running member of a test cluster: media driver, archive, consensus module and service. Small buffers and long
+ * timeouts suit a shared machine.
+ */
 final class TestMember implements AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
     private static final String LOOPBACK_ANY_PORT = "aeron:udp?endpoint=localhost:0";
@@ -74,12 +77,18 @@ final class TestMember implements AutoCloseable {
                 .errorHandler(SILENT));
     }
 
-    /** Until it leads or follows: a leader that ends meanwhile is taken for dead only after a while. */
+    /**
+     * Returns whether this member is in an election. If the leader stops during one, that is detected only after a
+     * timeout.
+     */
     boolean isElecting() {
         return node.consensusModule().context().electionStateCounter().get() != ElectionState.CLOSED.code();
     }
 
-    /** The driver ends last, once it has told the other members that the log has ended. */
+    /**
+     * Closes the member. The media driver closes last, after it has signalled the end of the log stream to the other
+     * members.
+     */
     @Override
     public void close() {
         CloseHelper.closeAll(node.consensusModule(), container, node.archive());

@@ -1,4 +1,7 @@
-/** A real cluster for tests: members of Aeron Cluster in this JVM, whose service greets clients as Stowage does and answers by script. */
+/**
+ * An in-process Aeron Cluster for tests, whose service performs Stowage's handshake and replies to commands from a
+ * script.
+ */
 @NullMarked
 package io.stowage.client.clustered;
 

@@ -7,12 +7,15 @@ import java.net.spi.InetAddressResolverProvider;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
-/** A name service for tests: it answers for names of this machine as always, and asks nobody else for those that tests make up. */
+/**
+ * A DNS resolver for tests. Lookups of names that end in {@code .test} fail or hang without using the network; other
+ * names go to the system resolver.
+ */
 public final class ScriptedNames extends InetAddressResolverProvider {
-    /** There is no such host. */
+    /** A host name whose lookup fails immediately. */
     public static final String UNKNOWN = "unknown.test";
 
-    /** The question is not answered, as by a name server that does not run. */
+    /** A host name whose lookup hangs, as if the name server were down. */
     public static final String UNANSWERED = "unanswered.test";
 
     private static final CountDownLatch NEVER = new CountDownLatch(1);

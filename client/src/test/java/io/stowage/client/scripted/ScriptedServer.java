@@ -32,15 +32,18 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Speaks the handshake of a server over real Aeron, and answers commands as a test says. Polled by the test's own thread. */
+/**
+ * A fake server that performs the handshake over real Aeron and replies to commands from a script. The test's thread
+ * polls it.
+ */
 public final class ScriptedServer implements AutoCloseable {
-    /** Answers a command: encodes into {@link ServerFrames} and returns the length, or 0 to stay silent. */
+    /** Encodes the reply to a command into {@link ServerFrames} and returns its length, or 0 to send no reply. */
     @FunctionalInterface
     public interface Script {
         int answer(SentFrames.Frame command, ServerFrames frames);
     }
 
-    /** A client as the server sees it. */
+    /** The server's state for one client session. */
     public static final class Client {
         public final Role role;
         public final int sender;
@@ -90,7 +93,7 @@ public final class ScriptedServer implements AutoCloseable {
         return cluster;
     }
 
-    /** For UDP: the channel to reach the port that the system chose. */
+    /** Returns the UDP channel with the ephemeral port filled in, waiting until the port is bound. */
     public String resolvedChannel() {
         new Waiting(() -> {}).until("a port is bound", () -> subscription.tryResolveChannelEndpointPort() != null);
         return Objects.requireNonNull(subscription.tryResolveChannelEndpointPort());
@@ -106,13 +109,13 @@ public final class ScriptedServer implements AutoCloseable {
         return this;
     }
 
-    /** From now on, nothing is answered, not even connect requests. */
+    /** Sets whether all incoming frames are ignored, including connect requests. */
     public ScriptedServer mute(final boolean silent) {
         mute = silent;
         return this;
     }
 
-    /** Frames that came while nothing was answered. */
+    /** Returns the number of frames that were ignored while muted. */
     public int overheard() {
         return overheard;
     }
@@ -121,7 +124,7 @@ public final class ScriptedServer implements AutoCloseable {
         return keepAlives;
     }
 
-    /** Connect requests that were repeated in an open session. */
+    /** Returns the number of restart probes: connect requests repeated in an open session. */
     public int probes() {
         return probes;
     }
@@ -130,7 +133,7 @@ public final class ScriptedServer implements AutoCloseable {
         return closes;
     }
 
-    /** Sessions that were opened, in order. */
+    /** Returns every session opened so far, oldest first. */
     public List<Client> opened() {
         return opened;
     }
@@ -146,7 +149,7 @@ public final class ScriptedServer implements AutoCloseable {
         return work;
     }
 
-    /** Sends a frame that answers nothing. */
+    /** Sends the frame last encoded in {@link #frames()} as an unsolicited event. */
     public void push(final Client client, final int length) {
         send(client, frames.buffer(), length);
     }
@@ -155,20 +158,20 @@ public final class ScriptedServer implements AutoCloseable {
         return frames;
     }
 
-    /** Tells all clients that their sessions are over. */
+    /** Sends every client an event that closes its session. */
     public void closeSessions(final String detail) {
         for (final Client client : clients.values()) {
             sessionEvent(client, ResultCode.BUSY, Reason.NONE, true, detail);
         }
     }
 
-    /** Vanishes from the clients' sight without a word. */
+    /** Closes the publications to all clients without sending a close event. */
     public void drop() {
         clients.values().forEach(client -> client.publication.close());
         clients.clear();
     }
 
-    /** As if killed and started again: the sessions are forgotten, and their streams look alive to the clients. */
+    /** Simulates a crash and restart: discards the sessions, but leaves their streams connected. */
     public void forget() {
         forgotten.addAll(clients.values());
         clients.clear();

@@ -8,9 +8,8 @@ import java.util.Deque;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Keeps what a client sends, in order, until a test takes it; refuses with a code if told to. */
+/** Queues the frames that a client sends, for a test to inspect. It can also reject offers with a chosen code. */
 public final class SentFrames implements FrameSink {
-    /** A frame that was sent. */
     public record Frame(UnsafeBuffer buffer) {
         public int templateId() {
             return header().templateId();
@@ -52,7 +51,7 @@ public final class SentFrames implements FrameSink {
         maxFrameLength = length;
     }
 
-    /** What every offer returns from now on; positive: frames are taken. */
+    /** Sets the result of later offers. Frames are queued only while it is positive. */
     public void answerWith(final long newCode) {
         code = newCode;
     }
@@ -61,13 +60,13 @@ public final class SentFrames implements FrameSink {
         return frames.isEmpty();
     }
 
-    /** Whether the oldest frame is of the given message. */
+    /** Returns whether the oldest queued frame has the given template ID. */
     public boolean isNext(final int templateId) {
         final Frame frame = frames.peek();
         return frame != null && frame.templateId() == templateId;
     }
 
-    /** The oldest frame, which must be of the given message. */
+    /** Removes and returns the oldest frame, failing unless it has the given template ID. */
     public Frame take(final int templateId) {
         final Frame frame = frames.poll();
         if (frame == null) {

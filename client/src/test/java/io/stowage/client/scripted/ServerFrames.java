@@ -29,7 +29,10 @@ import io.stowage.codecs.TopologyChangedEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
-/** Encodes what a server sends. Each method returns the length of the frame, which starts at offset 0 of {@link #buffer}. */
+/**
+ * Encodes server replies and events for tests. Each encoding method returns the length of its frame, which starts at
+ * offset 0 of {@link #buffer}.
+ */
 public final class ServerFrames {
     private static final long NO_NUMBER = ReserveForRepositionReplyEncoder.ItemsEncoder.repositionNullValue();
     private int repositions;
@@ -95,17 +98,17 @@ public final class ServerFrames {
         chunkCapabilities = ofChunks;
     }
 
-    /** Tells from now on that so many repositions hold slots. */
+    /** Sets the number of repositions holding slots, for later connect and heartbeat replies. */
     public void repositions(final int count) {
         repositions = count;
     }
 
-    /** Gives repositions no numbers from now on, as version 0.1. */
+    /** Omits reposition numbers from later replies, like a server of version 0.1. */
     public void countsNoRepositions() {
         isOld = true;
     }
 
-    /** Why repositions without a destination are refused from now on. */
+    /** Sets the result for later reposition items that get no destination. */
     public void refuseBy(final ResultCode result) {
         refuseBy(result, Reason.NONE);
     }
@@ -115,13 +118,15 @@ public final class ServerFrames {
         refusalReason = reason;
     }
 
-    /** What connects and heartbeats are told of slots from now on. */
+    /**
+     * Sets the session timeout and the number of the last expired reposition, for later connect and heartbeat replies.
+     */
     public void expireSlots(final long timeoutMs, final long expired) {
         sessionTimeoutMs = timeoutMs;
         expiredReposition = expired;
     }
 
-    /** Number of the reposition that was granted last. */
+    /** Returns the number of the last granted reposition. */
     public long lastReposition() {
         return lastReposition;
     }
@@ -136,7 +141,7 @@ public final class ServerFrames {
         return MessageHeaderEncoder.ENCODED_LENGTH + reply.encodedLength();
     }
 
-    /** One item an array: the chunks of one extent. */
+    /** Encodes a successful allocation reply. Each array in {@code items} lists the chunks of one extent. */
     public int reserved(final long correlationId, final long segmentBytes, final int[]... items) {
         reserved.wrapAndApplyHeader(buffer, 0, head);
         fill(reserved.header(), correlationId, ResultCode.OK, Reason.NONE);
@@ -162,12 +167,15 @@ public final class ServerFrames {
         return MessageHeaderEncoder.ENCODED_LENGTH + reserved.encodedLength();
     }
 
-    /** Sets the position of the log that replies are from. */
+    /** Sets the log position from which later replies continue. */
     public void position(final long next) {
         position = next;
     }
 
-    /** One item a destination; 0: refused for want of space. */
+    /**
+     * Encodes a reposition reply with one item per destination. A destination of 0 is a refusal, by default
+     * {@code NO_SPACE}.
+     */
     public int repositionReserved(final long correlationId, final long segmentBytes, final int... destinations) {
         repositioned.wrapAndApplyHeader(buffer, 0, head);
         fill(repositioned.header(), correlationId, ResultCode.OK, Reason.NONE);
@@ -212,14 +220,17 @@ public final class ServerFrames {
         return MessageHeaderEncoder.ENCODED_LENGTH + reply.encodedLength();
     }
 
-    /** The plan of heartbeats from now on, and what the next one asks to move; 0 bytes: nothing. */
+    /**
+     * Sets the plan number for later heartbeat replies, and a move order for the next one only (none if {@code bytes}
+     * is 0).
+     */
     public void plan(final long number, final int source, final long bytes) {
         plan = number;
         moveSource = source;
         moveBytes = bytes;
     }
 
-    /** The load that heartbeats and changes of modes tell from now on. */
+    /** Sets the performance tier's load for later heartbeat replies and mode events. */
     public void performanceLoadPpm(final long ppm) {
         performanceLoadPpm = ppm;
     }
@@ -256,12 +267,12 @@ public final class ServerFrames {
         return MessageHeaderEncoder.ENCODED_LENGTH + heartbeat.encodedLength();
     }
 
-    /** Of heartbeats and events from now on. */
+    /** Sets the modes version for later heartbeat replies and mode events. */
     public void modesVersion(final long version) {
         modesVersion = version;
     }
 
-    /** A page with one pool. */
+    /** Encodes a page of the pool list with one row. */
     public int pools(final long correlationId, final int pool, final DrainMode drain, final int next) {
         final PoolsReplyEncoder reply = new PoolsReplyEncoder().wrapAndApplyHeader(buffer, 0, head);
         fill(reply.header(), correlationId, ResultCode.OK, Reason.NONE);
@@ -333,7 +344,9 @@ public final class ServerFrames {
         return MessageHeaderEncoder.ENCODED_LENGTH + reply.encodedLength();
     }
 
-    /** A page of nodes with the given ids; behind the last of them the client is to ask again where there is more. */
+    /**
+     * Encodes a page of nodes with the given IDs. If {@code more} is set, the last ID is the cursor for the next page.
+     */
     public int nodes(final long correlationId, final boolean more, final int... ids) {
         final NodesReplyEncoder reply = new NodesReplyEncoder().wrapAndApplyHeader(buffer, 0, head);
         fill(reply.header(), correlationId, ResultCode.OK, Reason.NONE);

@@ -10,7 +10,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
-/** An embedded media driver and a client of it, small and patient, for a machine that is shared. */
+/** An embedded media driver with an Aeron client. Small buffers and long timeouts suit a shared machine. */
 public final class TestDriver implements AutoCloseable {
     private static final long PATIENCE_MS = 60_000;
 

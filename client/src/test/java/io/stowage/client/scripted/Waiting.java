@@ -5,7 +5,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
 
-/** Waits for conditions, polling what must be polled meanwhile; and idles the same way inside calls that wait. */
+/**
+ * Waits for a condition while running a task, such as polling a fake server. As an idle strategy, it runs the same task
+ * inside the SDK's blocking calls.
+ */
 public final class Waiting implements IdleStrategy {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
 

@@ -1,4 +1,4 @@
-/** What plays the server in tests: frames that it sends, and where those of clients go. */
+/** Test doubles for the server: a scripted server, an encoder for its frames, and a recorder for client frames. */
 @NullMarked
 package io.stowage.client.scripted;
 

@@ -26,8 +26,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * The server's side of space accounting for one extent manager, as naive as can be: rows of the last report with the deltas
- * since, and reservations by version. All segments are of one size.
+ * A naive model of the server's space accounting for one extent manager: the last report with later deltas applied, and
+ * reservations by space version. All segments have the same size.
  */
 final class AccountingModel {
     static final long SEGMENT_BYTES = 1 << 20;
@@ -35,7 +35,7 @@ final class AccountingModel {
     private final ServerFrames frames = new ServerFrames();
     private final SplittableRandom random;
     private final TreeMap<Long, Map<LedgerModel.Key, LedgerModel.Sums>> pending = new TreeMap<>();
-    /** Repositions that hold slots: number and space version. */
+    /** The space version of each reposition that holds slots, by reposition number. */
     private final TreeMap<Long, Long> slots = new TreeMap<>();
 
     private Map<LedgerModel.Key, LedgerModel.Sums> rows = new HashMap<>();
@@ -62,7 +62,7 @@ final class AccountingModel {
         return reports;
     }
 
-    /** Deltas that took effect. */
+    /** Returns the number of applied deltas. */
     int deltas() {
         return deltas;
     }
@@ -71,22 +71,22 @@ final class AccountingModel {
         return lastVersion;
     }
 
-    /** Rows of the last report that took effect, without deltas. */
+    /** Returns the rows of the last accepted report, without deltas. */
     Map<LedgerModel.Key, LedgerModel.Sums> lastRows() {
         return lastRows;
     }
 
-    /** Rows of the last report that took effect, with the deltas since. */
+    /** Returns the rows of the last accepted report, with later deltas applied. */
     Map<LedgerModel.Key, LedgerModel.Sums> rows() {
         return rows;
     }
 
-    /** From now on some deltas are refused or overlooked. */
+    /** Sets whether deltas are refused or dropped at random. */
     void faulty(final boolean on) {
         faulty = on;
     }
 
-    /** Repositions that hold slots. */
+    /** Returns the number of repositions that hold slots. */
     int repositions() {
         return slots.size();
     }
@@ -95,7 +95,10 @@ final class AccountingModel {
         return !pending.isEmpty();
     }
 
-    /** Segments and destinations counted on a chunk in a tier and priority. */
+    /**
+     * Returns the number of reported and reserved segments, including incoming copies, for one chunk, tier and
+     * priority.
+     */
     long counted(final LedgerModel.Key group) {
         long sum = countIn(rows, group);
         for (final Map<LedgerModel.Key, LedgerModel.Sums> version : pending.values()) {
@@ -114,14 +117,17 @@ final class AccountingModel {
         return sum;
     }
 
-    /** A session ended: its half-done report is discarded. */
+    /** Discards the closed session's incomplete report, if any. */
     void onSessionClosed(final int closed) {
         if (stagedSession == closed) {
             stagedVersion = 0;
         }
     }
 
-    /** Applies a command; the reply stands in {@link #frames()}, its length is returned; 0: no reply. */
+    /**
+     * Applies a command and encodes the reply into {@link #frames()}. Returns the reply's length, or 0 if there is
+     * none.
+     */
     int apply(final SentFrames.Frame frame, final int ofSession) {
         session = ofSession;
         final MessageHeaderDecoder header = frame.header();

@@ -10,7 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A delta of any of the three messages, decoded into signed rows. */
+/**
+ * A {@code SpaceDelta}, {@code UpdateProvision} or {@code RemoveExtents} message, decoded into rows of signed changes.
+ */
 record DeltaRows(long version, List<Row> rows) {
     record Row(LedgerModel.Key key, LedgerModel.Sums change) {}
 
@@ -64,7 +66,7 @@ record DeltaRows(long version, List<Row> rows) {
         };
     }
 
-    /** Growth comes by reservation: on no chunk, tier and priority may the bytes grow in sum. */
+    /** Fails if the delta increases the total bytes of any chunk, tier and priority. Only reservations may do that. */
     void requireNoGrowth() {
         final Map<LedgerModel.Key, Long> growth = new HashMap<>();
         rows.forEach(row -> growth.merge(row.key.group(), row.change.bytes() + row.change.rxBytes(), Long::sum));

@@ -23,7 +23,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** An extent manager's protocol between a test and a scripted server, in a time that the test moves. */
+/** Drives an {@link ExtentProtocol} with scripted server replies and a fake clock. */
 final class EmHarness {
     static final int EM = 3;
     static final long MIB = 1 << 20;
@@ -46,12 +46,12 @@ final class EmHarness {
         protocol = new ExtentProtocol(settings, ledger, identity, listener);
     }
 
-    /** Without reports and heartbeats at intervals, so that a test says when. */
+    /** Creates a harness without periodic reports or heartbeats, so that the test controls what is sent. */
     EmHarness() {
         this(quiet().requestTimeoutNs(SECOND_NS));
     }
 
-    /** Nothing at intervals. */
+    /** Returns settings that disable periodic reports and heartbeats. */
     static ExtentSettings quiet() {
         return new ExtentSettings().reportIntervalNs(0).heartbeatIntervalNs(0);
     }
@@ -60,7 +60,7 @@ final class EmHarness {
         return ready(0);
     }
 
-    /** Connects, answers everything, and takes the first report. */
+    /** Connects the protocol, replies to its startup requests, and accepts its first report. */
     EmHarness ready(final long lastVersion, final long... reserved) {
         protocol.onConnected(sent);
         protocol.poll(nowNs);
@@ -94,7 +94,7 @@ final class EmHarness {
         return protocol.reserve(request, nowNs);
     }
 
-    /** Recovers segments of chunk 9, one an item. */
+    /** Requests the rebuild of one segment of chunk 9 for each given space class. */
     long recover(final int... spaceClasses) {
         reposition.clear(RepositionKind.RECOVER);
         for (final int spaceClass : spaceClasses) {
@@ -103,7 +103,7 @@ final class EmHarness {
         return protocol.reserveReposition(reposition, nowNs);
     }
 
-    /** Reserves segments, takes them, and has them reported; nothing is left to be sent. */
+    /** Allocates a segment on each given chunk and completes a report that covers them, leaving nothing to send. */
     void holdReported(final int spaceClass, final int... chunks) {
         final long correlationId = reserve(spaceClass);
         sent.take(ReserveForAllocationDecoder.TEMPLATE_ID);
@@ -113,7 +113,7 @@ final class EmHarness {
         listener.take();
     }
 
-    /** The delta that was sent, answered with a result. */
+    /** Polls, replies to the sent delta with the given result, and returns the delta. */
     DeltaRows delta(final ResultCode result) {
         protocol.poll(nowNs);
         final SentFrames.Frame frame = sent.take();
@@ -121,7 +121,7 @@ final class EmHarness {
         return DeltaRows.of(frame);
     }
 
-    /** The session is lost and comes back; the server has the given report in force. */
+    /** Disconnects and reconnects. The server replies that its last accepted report has version {@code lastVersion}. */
     void reconnect(final long lastVersion) {
         protocol.onDisconnected();
         protocol.onConnected(sent);
@@ -136,7 +136,7 @@ final class EmHarness {
                 .version();
     }
 
-    /** Polls until a report was sent in full, and takes it. */
+    /** Polls until a whole report has been sent, and returns it. */
     Report report() {
         for (int i = 0; i < 10_000 && protocol.reportState() != ReportState.AWAIT_REPLY; i++) {
             protocol.poll(nowNs);
@@ -144,7 +144,7 @@ final class EmHarness {
         return takeReport();
     }
 
-    /** What tells that repositions have ended is answered. */
+    /** Acknowledges the {@code EndRepositions} commands at the head of the sent frames. */
     void hearEnds() {
         while (sent.isNext(EndRepositionsDecoder.TEMPLATE_ID)) {
             deliver(server.command(sent.take().correlationId(), ResultCode.OK, Reason.NONE, 0, 0));

@@ -97,12 +97,12 @@ class ExtentDeltaTest {
         em.holdReported(THICK, 4);
         em.holdReported(THIN, 4);
 
-        // when: in one message, the thick one becomes thin and the other goes
+        // when the thick segment becomes thin and the thin one is removed, in one message
         em.protocol.makeThin(0, 4, THICK, 1, MIB);
         em.protocol.removeSegments(0, 4, THIN, 1, MIB);
         em.protocol.poll(em.nowNs);
 
-        // then: what became thin was never measured, so the server must see it grow
+        // then the thin rows do not cancel out: the new thin segment is unmeasured, so the server must see the increase
         final DeltaRows delta = DeltaRows.of(em.sent.take(SpaceDeltaDecoder.TEMPLATE_ID));
         assertThat(delta.rows()).containsExactly(row(4, THICK, MINUS_ONE), row(4, THIN, ONE), row(4, THIN, MINUS_ONE));
     }
@@ -131,7 +131,7 @@ class ExtentDeltaTest {
         em.protocol.removeSegments(0, 4, THICK, 1, MIB);
         final EmHarness.Report report = em.report();
 
-        // then: the rows held still, and the change comes behind them
+        // then the report is unchanged, and the removal follows as a delta
         assertThat(report.rows())
                 .isEqualTo(Map.of(new LedgerModel.Key(4, THICK), ONE, new LedgerModel.Key(5, THICK), ONE));
         em.protocol.poll(em.nowNs);
@@ -251,7 +251,7 @@ class ExtentDeltaTest {
         assertThat(DeltaRows.of(em.sent.take(RemoveExtentsDecoder.TEMPLATE_ID)).rows())
                 .containsExactly(row(4, THICK, MINUS_ONE));
 
-        // when: it is lost again before the reply
+        // when the session is lost again before the reply
         em.reconnect(em.ledger.baseVersion());
         em.protocol.removeSegments(0, 5, THICK, 1, MIB);
 
@@ -297,13 +297,13 @@ class ExtentDeltaTest {
                 new EmHarness(EmHarness.quiet().maxRowsPerMessage(3).maxDeltasInFlight(2)).ready();
         small.holdReported(THICK, 1, 2, 3, 4, 5);
 
-        // when: two rows each
+        // when each change produces two rows
         for (int chunk = 1; chunk <= 5; chunk++) {
             small.protocol.makeThin(0, chunk, THICK, 1, MIB);
         }
         small.protocol.poll(small.nowNs);
 
-        // then: a row is never cut from its partner
+        // then the two rows of a change stay in one message
         final SentFrames.Frame first = small.sent.take();
         assertThat(DeltaRows.of(first).rows()).hasSize(2);
         assertThat(DeltaRows.of(small.sent.take()).rows()).hasSize(2);

@@ -232,7 +232,10 @@ class ExtentLedgerTest {
         assertThat(LedgerModel.held(ledger)).isEqualTo(model.all());
     }
 
-    /** Takes segments of an open version, or (0) of the base: they belong to it from then on. */
+    /**
+     * Removes segments from both the ledger and the model: from open version {@code under}, or from the reported base
+     * if that is 0.
+     */
     private void takeSome(
             final long under, final int chunk, final int spaceClass, final long count, final LedgerModel model) {
         final long version = under == 0 ? ledger.baseVersion() - 1 : under;
@@ -240,7 +243,8 @@ class ExtentLedgerTest {
             ledger.changeHeld(under, chunk, spaceClass, -count, -count * MIB, 0, 0);
             model.change(version, chunk, spaceClass, -count, -count * MIB);
         } catch (final IllegalArgumentException refused) {
-            // then: only because some report to come would have gone below zero, or held bytes without segments
+            // then the refusal is justified only if a future report would have had a negative count, or bytes without
+            // segments
             assertThat(lowestFrom(version, chunk, spaceClass, model)).isLessThan(count);
         }
     }

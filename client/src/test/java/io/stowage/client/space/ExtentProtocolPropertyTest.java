@@ -13,10 +13,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The real protocol against a naive server, over a network that delays, drops and cuts, with an application that accepts,
- * abandons, defers, gives back, removes, converts and repositions at random. After every step: the server counts at least what
- * the tables hold, and the report in force held exactly the effects of the versions below its own; and whenever nothing is on
- * its way, the server's rows are those of the ledger. What runs always holds its slots. At the end, all reported: exactly the truth; and deltas alone keep it so.
+ * Runs the real protocol against a naive server, over a network that delays and drops frames and breaks sessions. The
+ * application accepts, abandons, defers, frees, removes, converts and repositions at random.
+ *
+ * <p>After every step, the server counts at least the segments in the application's tables, the last accepted report
+ * contains exactly the changes of earlier versions, and every running reposition holds its slots. Whenever nothing is
+ * in flight, the server's rows equal the ledger's. After a final report they equal the application's tables, and deltas
+ * alone keep them equal.
  */
 @Tag("sized")
 class ExtentProtocolPropertyTest {
@@ -75,7 +78,7 @@ class ExtentProtocolPropertyTest {
                         .isEqualTo(world.model.below(world.server.lastVersion()));
             }
         }
-        // when: all is settled, and reported once more
+        // when the faults stop, all requests complete and one more report is sent
         world.calm();
         world.server.faulty(false);
         heal(world);

@@ -99,7 +99,7 @@ class ExtentProtocolTest {
 
     @Test
     void shouldWaitForLowerVersionsAndLeaveHigherOnesOutOfTheReport() {
-        // given: a request under v, then a report is wanted, then a request under x = v + 1 that is answered first
+        // given a request with version v, a pending report, and a request with version v + 1 that is answered first
         em.ready();
         final long version = em.ledger.version();
         final long older = em.reserve(THICK);
@@ -151,7 +151,7 @@ class ExtentProtocolTest {
 
     @Test
     void shouldSendReservationsAgainToTheNextLeaderAndGiveNothingBackTwice() {
-        // given: a reservation and a return whose answers die with the leader
+        // given a reservation and a free request whose replies are lost with the leader
         em.ready();
         em.holdReported(THICK, 7);
         final long version = em.ledger.version();
@@ -191,7 +191,7 @@ class ExtentProtocolTest {
 
     @Test
     void shouldNotTakeALateAnswerOfTheOldLeaderForThatToTheSecondTry() {
-        // given: a reservation that was sent again to the next leader, which stands at position 500 of the log
+        // given a reservation that was resent to a new leader at log position 500
         em.ready();
         final long reserved = em.reserve(THICK);
         em.sent.take();
@@ -204,13 +204,13 @@ class ExtentProtocolTest {
         em.sent.take(ReserveForAllocationDecoder.TEMPLATE_ID);
         final long late = em.protocol.unmatchedReplies();
 
-        // when: the answer to the first try arrives, and then that to the second
+        // when the replies to the first and second attempts arrive, in that order
         em.server.position(400);
         em.deliver(em.server.reserved(reserved, MIB, new int[] {5}));
         em.server.position(600);
         em.deliver(em.server.reserved(reserved, MIB, new int[] {6}));
 
-        // then: only the second holds, for the first is dropped by the next report
+        // then only the second is used, because the next report releases the first reservation
         assertThat(em.protocol.unmatchedReplies()).isEqualTo(late + 1);
         assertThat(em.ledger.segments(5, THICK)).isZero();
         assertThat(em.ledger.segments(6, THICK)).isEqualTo(1);
@@ -484,7 +484,7 @@ class ExtentProtocolTest {
         final long connect = em.sent.take(ConnectEmDecoder.TEMPLATE_ID).correlationId();
         em.deliver(em.server.connectEm(connect, 0, true));
 
-        // then: what is given back of the version before cannot take from what is reserved now
+        // then freeing space of the old version cannot release new reservations
         assertThat(em.ledger.version()).isGreaterThan(version);
     }
 

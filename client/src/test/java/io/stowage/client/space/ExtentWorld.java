@@ -22,12 +22,18 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** An application with its tables, the real protocol, a network without mercy, and a naive server; all by one seed. */
+/**
+ * A seeded simulation of an application that uses the real {@link ExtentProtocol} to reach a naive server over an
+ * unreliable network.
+ */
 final class ExtentWorld implements ExtentListener {
     private static final long MILLI_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long BYTES = AccountingModel.SEGMENT_BYTES;
 
-    /** A segment, or a destination, in the tables; as it was reserved, or not any more. */
+    /**
+     * A segment in the application's tables, or a copy's destination if {@code rx} is set. It is {@code changed} if it
+     * was made thin or its copy completed since it was reserved.
+     */
     private record Location(long version, LedgerModel.Key key, boolean rx, boolean changed) {
         Location(final long version, final LedgerModel.Key key, final boolean rx) {
             this(version, key, rx, false);
@@ -167,7 +173,10 @@ final class ExtentWorld implements ExtentListener {
         run();
     }
 
-    /** Nothing that the server should know is on its way, or will be. */
+    /**
+     * Returns whether the server should match the ledger: the protocol is ready and has reported, and no report or
+     * delta is pending.
+     */
     boolean isInStep() {
         final boolean inStep = protocol.state() == ExtentState.READY
                 && !protocol.isReporting()
@@ -179,12 +188,12 @@ final class ExtentWorld implements ExtentListener {
         return inStep;
     }
 
-    /** From now on nothing is lost. */
+    /** Stops dropping replies and breaking sessions. */
     void calm() {
         lossy = false;
     }
 
-    /** Something happens to what the tables hold and the server has a row for. */
+    /** Applies a random change to a location that a report already covers, if there is one. */
     void changeReported() {
         if (tables.stream().anyMatch(each -> each.version < reportedVersion)) {
             Location location = anyLocation();
@@ -195,7 +204,7 @@ final class ExtentWorld implements ExtentListener {
         }
     }
 
-    /** Moves some frames either way. */
+    /** Polls the protocol and delivers a random number of frames in each direction. */
     private void run() {
         if (!connected && random.nextInt(3) == 0) {
             connected = true;
@@ -294,7 +303,7 @@ final class ExtentWorld implements ExtentListener {
         }
         final int chunk = location.key.chunk();
         final int spaceClass = location.key.spaceClass();
-        // What was reported may be named without its version.
+        // Version 0 is allowed for a segment that has been reported.
         final long version = location.version < reportedVersion && random.nextBoolean() ? 0 : location.version;
         tables.remove(location);
         effect(location, -1);
@@ -336,7 +345,10 @@ final class ExtentWorld implements ExtentListener {
         effect(location, 1);
     }
 
-    /** What a covered version's segments go through belongs to the report that the base stands for: the next one holds it. */
+    /**
+     * Records a change in the model. A change to an already reported version is recorded with the ledger's base
+     * version, so that it belongs to the next report.
+     */
     private void effect(final Location location, final long count) {
         final long version = ledger.isOpen(location.version) ? location.version : ledger.baseVersion();
         final LedgerModel.Key key = location.key;
@@ -347,7 +359,10 @@ final class ExtentWorld implements ExtentListener {
         }
     }
 
-    /** The session is lost; the server may go on reading what was sent in it for a while, and nobody hears its answers. */
+    /**
+     * Occasionally breaks the session or changes the leader. The server may still apply frames of the old session for a
+     * while, but their replies are lost.
+     */
     private void cut() {
         if (lossy && random.nextInt(8) == 0) {
             incoming.clear();
@@ -385,7 +400,7 @@ final class ExtentWorld implements ExtentListener {
         seen.merge(what, 1, Integer::sum);
     }
 
-    /** All of them. */
+    /** Ends all running repositions. */
     void endRepositions() {
         for (final Location each : List.copyOf(tables)) {
             if (each.rx) {
@@ -394,7 +409,7 @@ final class ExtentWorld implements ExtentListener {
         }
     }
 
-    /** Repositions that run. */
+    /** Returns the number of running repositions. */
     long running() {
         return tables.stream().filter(each -> each.rx).count();
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class HeartbeatTest {
     private static final long TENTH_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Made known, its first beat answered: the next is due in a second. */
+    /** Connected, with the first heartbeat answered. The next is due in one second. */
     private final EmHarness em =
             new EmHarness(EmHarness.quiet().heartbeatIntervalNs(SECOND_NS).requestTimeoutNs(3 * SECOND_NS)).ready();
 
@@ -70,11 +70,11 @@ class HeartbeatTest {
         assertThat(decoded(frame).needsRecover()).isEqualTo(BooleanType.FALSE);
         em.deliver(em.server.heartbeat(frame.correlationId(), 1, MigrateStrategy.LOW, false));
 
-        // when: extents miss a segment
+        // when the application reports missing segments
         em.protocol.needsRecover(true);
         em.pass(1);
 
-        // then: it is told at once
+        // then a heartbeat is sent immediately
         final EmHeartbeatDecoder told = decoded(beat());
         assertThat(told.needsRecover()).isEqualTo(BooleanType.TRUE);
         assertThat(told.quotas().count()).isZero();
@@ -83,7 +83,7 @@ class HeartbeatTest {
 
     @Test
     void shouldTellModesAndVersionsWhenTheyChange() {
-        // given: the connect reply and the first beat
+        // given the connect reply and the first heartbeat reply
         assertThat(em.listener.news).containsExactly("topology 1 1", "modes LOW SLOW true");
         em.listener.news.clear();
 

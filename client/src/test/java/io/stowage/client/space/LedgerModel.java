@@ -5,10 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The naive twin of {@link ExtentLedger}: a list of everything that ever happened, with its version. */
+/** A naive reference model of {@link ExtentLedger}: a list of all changes, each with its space version. */
 final class LedgerModel {
     record Key(int chunk, int spaceClass) {
-        /** Chunk, tier and priority: the THICK class stands for both. */
+        /**
+         * Returns the key that thick and thin segments of this chunk, tier and priority share: that of the thick class.
+         */
         Key group() {
             return new Key(chunk, spaceClass & ~2);
         }
@@ -51,7 +53,7 @@ final class LedgerModel {
         effects.add(new Effect(version, new Key(chunk, spaceClass), new Sums(segments, bytes, rxSegments, rxBytes)));
     }
 
-    /** Rows that are not zero, of exactly the versions below one. */
+    /** Returns the non-zero totals of all changes with a version below the given one. */
     Map<Key, Sums> below(final long version) {
         final Map<Key, Sums> rows = new HashMap<>();
         for (final Effect effect : effects) {
@@ -67,7 +69,7 @@ final class LedgerModel {
         return below(Long.MAX_VALUE);
     }
 
-    /** What {@code consumer} shows, as a map. */
+    /** Returns the rows of {@link ExtentLedger#forEachReported} as a map. */
     static Map<Key, Sums> reported(final ExtentLedger ledger) {
         final Map<Key, Sums> rows = new HashMap<>();
         ledger.forEachReported((chunk, spaceClass, segments, bytes, rxSegments, rxBytes) ->

@@ -27,7 +27,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What an extent manager hears of balance, which segments are picked, and how moves wait beside rebuilds. */
+/**
+ * Tests how an extent manager receives balance orders, picks segments to move, and queues moves together with rebuilds.
+ */
 class MovesTest implements MovableSegments {
     private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
     private static final int FAST = SpaceClass.of(Tier.PERFORMANCE, Provision.THICK, Priority.NORMAL);
@@ -38,7 +40,7 @@ class MovesTest implements MovableSegments {
     private final RepositionQueue queue = em.protocol.repositions();
     private final List<Reposition> described = new ArrayList<>();
 
-    /** The chunk that each item of the requests has replaced, negative where it was for balance. */
+    /** The chunk that each requested item replaces, negated for balance moves. */
     private final List<Integer> asked = new ArrayList<>();
 
     private EmHeartbeatDecoder beat = new EmHeartbeatDecoder();
@@ -60,7 +62,7 @@ class MovesTest implements MovableSegments {
         return described.getLast();
     }
 
-    /** Answers whatever is sent, until nothing is. */
+    /** Polls and replies to every request until the protocol is idle. */
     private void serve() {
         for (int idle = 0; idle < 8; idle++) {
             em.protocol.poll(em.nowNs);

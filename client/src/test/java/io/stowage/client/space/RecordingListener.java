@@ -10,7 +10,7 @@ import io.stowage.codecs.Tier;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes down what it hears, as text; answers replies as told. */
+/** Records callbacks as text, and handles every reservation with the configured {@link #action}. */
 final class RecordingListener implements ExtentListener {
     final List<String> heard = new ArrayList<>();
     final List<String> news = new ArrayList<>();
@@ -168,7 +168,7 @@ final class RecordingListener implements ExtentListener {
         news.add("topology " + topologyVersion + " " + nodeMapVersion);
     }
 
-    /** What was heard since the last call. */
+    /** Returns and clears the entries in {@link #heard}. */
     List<String> take() {
         final List<String> all = List.copyOf(heard);
         heard.clear();

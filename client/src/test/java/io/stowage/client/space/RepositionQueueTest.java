@@ -26,7 +26,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Segments wait in their order, look past those that find no slot, and go on when there is one. */
+/**
+ * Tests that repositions are requested in priority order, that those without a slot do not block others, and that they
+ * resume when a slot is freed.
+ */
 class RepositionQueueTest {
     private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
 
@@ -62,7 +65,7 @@ class RepositionQueueTest {
         return new Asked(frame.correlationId(), sources);
     }
 
-    /** Grants those with a destination, and refuses the others. */
+    /** Replies with one destination per item; 0 refuses the item with {@code NO_SLOT}. */
     private void answer(final Asked request, final int... destinations) {
         em.server.refuseBy(ResultCode.NO_SLOT);
         em.deliver(em.server.repositionReserved(request.correlationId(), MIB, destinations));
@@ -123,7 +126,7 @@ class RepositionQueueTest {
         assertThat(em.listener.take()).contains("runs b 1->5");
         assertThat(toldUnrecoverable()).isEqualTo(1);
 
-        // news may be lost
+        // The queue also retries periodically, because events can be lost.
         for (int i = 0; i < 10 && em.sent.isEmpty(); i++) {
             em.pass(SECOND_NS);
         }
@@ -206,7 +209,7 @@ class RepositionQueueTest {
         final SentFrames.Frame first = em.sent.take(EndRepositionsDecoder.TEMPLATE_ID);
         assertThat(ended(first)).containsExactly(segment.number(), segment.number());
         assertThat(em.ledger.segments(4, THICK)).isEqualTo(1);
-        // until the server has heard it
+        // The message is resent until the server acknowledges it.
         em.pass(SECOND_NS);
         final SentFrames.Frame second = em.sent.take(EndRepositionsDecoder.TEMPLATE_ID);
         assertThat(ended(second)).isEqualTo(ended(first));

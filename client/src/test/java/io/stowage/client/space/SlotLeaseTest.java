@@ -13,7 +13,10 @@ import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.Tier;
 import org.junit.jupiter.api.Test;
 
-/** An extent manager is told to stop its copies before their slots go to others, or as soon as it can know. */
+/**
+ * Tests that the SDK stops an application's copies before the server reassigns their slots, or else as soon as it
+ * learns that they expired.
+ */
 class SlotLeaseTest {
     private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
     private static final long TIMEOUT_MS = 30_000;
@@ -43,7 +46,7 @@ class SlotLeaseTest {
         em.pass(1);
         assertThat(em.listener.take()).containsExactly("stop " + number, "stop commands");
 
-        // the server's word is no news then
+        // The server's later notice of the expiry causes no second callback.
         em.server.expireSlots(TIMEOUT_MS, number);
         em.reconnect(1);
         assertThat(em.listener.take()).noneMatch(heard -> heard.startsWith("stop"));

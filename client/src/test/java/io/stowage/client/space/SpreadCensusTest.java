@@ -15,7 +15,9 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The census against a naive twin that tries every loss and every move, on random topologies. */
+/**
+ * Compares {@link SpreadCensus} on random topologies with a brute-force model that tries every failure and every move.
+ */
 class SpreadCensusTest {
     private static final int CHUNKS = 14;
 
@@ -38,7 +40,7 @@ class SpreadCensusTest {
         int zone = 0;
         final int branching = 2 + random.nextInt(3);
         for (int id = 1; id <= CHUNKS; id++) {
-            // How many levels this chunk begins a new domain of.
+            // The number of levels, from node upwards, at which this chunk starts a new failure domain.
             int levels = 0;
             while (levels < 4 && (id == 1 || random.nextInt(branching) != 0)) {
                 levels++;

@@ -24,14 +24,17 @@ import java.lang.management.ManagementFactory;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Reserve, reposition, reply, ledger, deltas, heartbeat, report: not one byte of garbage once warm. */
+/** Tests that reservations, repositions, deltas, heartbeats and reports allocate no heap memory after warm-up. */
 class SteadyStateAllocationTest {
     private static final long MIB = 1 << 20;
 
-    /** Repositions until a report has covered one: even, so that the class is the same. */
+    /**
+     * The number of rounds after which a report covers a reposition. It is even, so that both rounds use the same space
+     * class.
+     */
     private static final int REPORTED = 100;
 
-    /** A sink that keeps nothing but what is to be answered. */
+    /** A sink that keeps only the IDs needed to reply, so that it allocates nothing. */
     private static final class LastSent implements FrameSink {
         int templateId;
         long correlationId;
@@ -118,14 +121,14 @@ class SteadyStateAllocationTest {
         final com.sun.management.ThreadMXBean threads =
                 (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         final long threadId = Thread.currentThread().threadId();
-        // Precedence checks of the codecs build no strings on the good path, so that they may stay on.
+        // The codecs' precedence checks can stay enabled, because they allocate only on failure.
         long allocated = Long.MAX_VALUE;
         for (int round = 0; round < 8 && allocated > 0; round++) {
             final long before = threads.getThreadAllocatedBytes(threadId);
             runRequests(50_000);
             allocated = threads.getThreadAllocatedBytes(threadId) - before;
         }
-        // then: the compilers are done within a few rounds; steady is steady
+        // then nothing is allocated once JIT compilation has finished, which takes a few rounds
         assertThat(allocated).as("bytes for 50,000 requests and their reports").isZero();
         assertThat(reports).isGreaterThan(100);
         assertThat(deltas).isGreaterThan(1_000);
@@ -159,7 +162,10 @@ class SteadyStateAllocationTest {
         }
     }
 
-    /** A segment comes by reposition; older ones arrive, become thin and go, each once a report covers what came before. */
+    /**
+     * Starts one reposition and advances earlier ones: each ends, becomes thin and is removed, with a report between
+     * the steps.
+     */
     private void runReposition() {
         final int spaceClass = rounds << 2 & 4;
         reposition.clear(RepositionKind.MIGRATE).item(spaceClass, 9).source(3).source(4);

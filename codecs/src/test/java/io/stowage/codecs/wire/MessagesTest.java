@@ -13,7 +13,7 @@ import uk.co.real_logic.sbe.xml.IrGenerator;
 import uk.co.real_logic.sbe.xml.ParserOptions;
 import uk.co.real_logic.sbe.xml.XmlSchemaParser;
 
-/** The classes that were generated say the same as the schema's own description. */
+/** Tests that the messages and groups that {@link Messages} finds in the generated codecs match the schema. */
 class MessagesTest {
     @Test
     void shouldFindEveryMessageAndItsGroupsInTheirOrder() throws Exception {
@@ -35,7 +35,7 @@ class MessagesTest {
         }
     }
 
-    /** Names with the depth of each, from the first to the last. */
+    /** Returns a decoder's nested groups in order, with "+Name" at the start of each and "-" at its end. */
     private static List<String> groups(final Class<?> decoder) {
         final List<String> names = new ArrayList<>();
         for (final Class<?> group : Messages.groups(decoder)) {

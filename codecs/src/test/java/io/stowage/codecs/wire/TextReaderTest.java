@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class TextReaderTest {
-    /** Longer than any buffer, with characters of one to four bytes at each place of it. */
+    /** Text longer than any buffer, in which characters of one to four bytes occur at every alignment. */
     private static final String LONG = "a\u00FC\u20AC\uD83D\uDE00\n".repeat(9_001);
 
     @ParameterizedTest

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is told arrives; what is not told is zero, whatever the buffer held before. */
+/** Tests that the message writers encode the given fields and zero all others, whatever the buffer held before. */
 class WritersTest {
     private static final int THIN = SpaceClasses.of(Tier.CAPACITY, Provision.THIN, Priority.PRIORITIZED);
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
-    /** Messages that tell as little as they can, with an entry in each group. */
+    /** Returns writers of minimal messages, with an entry in each group. */
     private static Stream<Named<ToIntFunction<UnsafeBuffer>>> messages() {
         return Stream.of(
                 Named.of("ReserveForAllocation", buffer -> {
@@ -161,7 +161,7 @@ class WritersTest {
         assertThat(item.exclude().next().chunk()).isEqualTo(8);
     }
 
-    /** One writer serves both messages for as long as they have the same fields. */
+    /** One writer encodes both messages, which works only while they have the same fields. */
     @Test
     void shouldGiveBackPlacesAndDestinationsInTheSameWay() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1024]);
@@ -241,7 +241,7 @@ class WritersTest {
         assertThat(peers.lossPerMille()).isZero();
     }
 
-    /** What a decoder prints behind the name and the lengths of its message. */
+    /** Strips the message name and lengths from a decoder's {@code toString()}, leaving the fields. */
     private static String fields(final String printed) {
         return printed.substring(printed.indexOf("):"));
     }

@@ -19,7 +19,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a level of the rules changed is as it was below that level: logs of older versions give the state that those versions had. */
+/**
+ * Checks that the engine keeps its old behaviour at older feature levels, so that replaying an older version's log
+ * gives the state that version had.
+ */
 class RulesLevelTest {
     private static final Path SCENARIOS = Path.of("..", "..", "docs", "scenarios");
 
@@ -67,8 +70,9 @@ class RulesLevelTest {
     }
 
     /**
-     * What the simulator of a released version gave its engine: of 0.2 with many refusals for the rebuild headroom, of 0.3 with moves, of 0.4
-     * with spread reports, stop checks and tiers. Zipped: the state hash at the end, then each entry's position, time, session, length and frame.
+     * Replays logs recorded by the simulators of released versions. Those of 0.2 have many refusals for rebuild
+     * headroom, those of 0.3 have moves, and those of 0.4 have spread reports, stop checks and tiers. Each gzipped file
+     * holds the final state hash, followed by each entry's position, time, session, length and frame.
      */
     @ParameterizedTest
     @CsvSource({"2, 19", "2, 34", "2, 44", "3, 1", "3, 2", "3, 3", "4, 1", "4, 2", "4, 3"})

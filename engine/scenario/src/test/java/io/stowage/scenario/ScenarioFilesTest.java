@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every scenario of the documentation, and of the tests, holds; twice the same. */
+/**
+ * Checks that every scenario in the documentation and the test resources passes, and gives the same replies when run
+ * twice.
+ */
 class ScenarioFilesTest {
     private static final Path DOCUMENTED = Path.of("..", "..", "docs", "scenarios");
     private static final Path TESTED = Path.of("src", "test", "resources", "scenarios");

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a scenario may do as its own host: start, restart, sessions, time without ticks. */
+/**
+ * Tests the scenario lines that need an in-process engine: starting the log, restarts, sessions, and advancing time
+ * without ticks.
+ */
 class ScenarioHostTest {
     private static final String CHUNK = "{\"command\":\"registerChunk\",\"ip\":\"10.0.0.1\",\"port\":10201}";
     private static final String ALIVE =
@@ -207,7 +210,10 @@ class ScenarioHostTest {
         List.of(lines).forEach(runner::runLine);
     }
 
-    /** A target that is no host, as a running server is none; nothing may reach it. */
+    /**
+     * A target that, like a running server, has no in-process engine. It fails the test if it receives a request or a
+     * tick.
+     */
     private static final class Connected implements ScenarioTarget {
         @Override
         public DirectBuffer exchange(final MutableDirectBuffer frame, final int length) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a scenario answers, and what it says to lines that are wrong. */
+/** Tests the scenario runner's replies, and its error messages for invalid lines. */
 class ScenarioRunnerTest {
     private static final String NODE = "{\"command\":\"registerNode\",\"name\":\"n1\",\"dataIp\":\"10.0.0.1\"}";
     private static final String CHUNK = "{\"command\":\"registerChunk\",\"ip\":\"10.0.0.1\",\"port\":10201}";
@@ -302,7 +302,7 @@ class ScenarioRunnerTest {
 
     @Test
     void shouldRefuseALineWithoutAnEnd() {
-        // given: more than any memory holds
+        // given: endless input without a line break
         final Reader endless = new Reader() {
             @Override
             public int read(final char[] buffer, final int offset, final int length) {
@@ -312,7 +312,7 @@ class ScenarioRunnerTest {
 
             @Override
             public void close() {
-                // Nothing is held.
+                // Nothing to release.
             }
         };
 

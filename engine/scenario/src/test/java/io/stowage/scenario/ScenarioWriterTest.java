@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Logs become scenarios, and scenarios the same logs again. */
+/** Tests the round trip from a scenario to a log and back to the same scenario. */
 @Tag("slow")
 class ScenarioWriterTest {
     private static final String EVERY_COMMAND = """

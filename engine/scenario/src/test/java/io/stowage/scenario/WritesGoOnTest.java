@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sites with room take new data: on a new state, and on one that a released version's rules made, whenever the upgrade comes. */
+/**
+ * Checks that sites with free space accept new data, both at the newest feature level and after an upgrade from a
+ * released level at various points of the scenario.
+ */
 @ParameterizedClass
 @ValueSource(strings = {"fourth-node", "disk-of-size-zero", "reboot", "room-that-is-told", "wide-extent-dropped"})
 class WritesGoOnTest {

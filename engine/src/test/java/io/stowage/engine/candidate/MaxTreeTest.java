@@ -9,7 +9,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The largest value of any interval, beside an array: few different values, so that the first of equals matters. */
+/**
+ * Compares the range queries of {@link MaxTree} with a plain array. Few distinct values are used, to check that the
+ * first position wins a tie.
+ */
 class MaxTreeTest {
     private static final int PLANES = 2;
     private static final int PLANE = 1;
@@ -44,7 +47,7 @@ class MaxTreeTest {
         }
     }
 
-    /** Values that are collected and then raised answer as those that were set one by one, also where others were before. */
+    /** A bulk load must give the same results as single updates, even when it overwrites earlier values. */
     @ParameterizedTest
     @ValueSource(ints = {1, 15, 16, 17, 256, 257, 4_097})
     void shouldFindWhatWasCollected(final int positions) {

@@ -7,7 +7,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sums over blocks, beside an array of their weights. Sizes at and around every change of the tree's height. */
+/**
+ * Compares the prefix sums and lookups of {@link WeightTree} with a plain array, at sizes around each change of the
+ * tree's height.
+ */
 class WeightTreeTest {
     private static final int MAX_BLOCKS = 5_000;
     private static final int PLANES = 3;

@@ -1,4 +1,4 @@
-/** The structures beneath placement, each beside a plain array. */
+/** Tests that compare the data structures of the candidate index with plain arrays. */
 @NullMarked
 package io.stowage.engine.candidate;
 

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is left without a domain is the same whether all chunks are looked at again, or only those of the domain. */
+/**
+ * Tests that the rebuild space left after losing a failure domain is the same whether computed incrementally or by
+ * scanning all chunks.
+ */
 class RebuildRoomTest {
     private static final int TIER = 0;
     private static final int CHUNKS_OF_A_NODE = 4;
@@ -57,7 +60,7 @@ class RebuildRoomTest {
         }
     }
 
-    /** A look at all chunks for each of them would keep a server with thousands from everything else. */
+    /** A quadratic scan would block a server with thousands of chunks. */
     @Test
     void shouldLookAtEachChunkAFewTimesOnlyHoweverManyThereAre() {
         final int nodes = 1_000;
@@ -77,7 +80,7 @@ class RebuildRoomTest {
         }
     }
 
-    /** Racks of some nodes in one zone. */
+    /** A topology with one zone, five nodes per rack and four chunks per node. */
     private static final class Site {
         private final TopologyOrder order;
         private final PoolTable pools;
@@ -115,7 +118,7 @@ class RebuildRoomTest {
         }
     }
 
-    /** Chunks of one size, as full as it comes; some take nothing. */
+    /** Chunks of equal size with random usage. About a tenth accept no segments. */
     private static final class RandomShares implements RebuildRoom.Shares {
         private static final long SIZE = 1_000_000;
 

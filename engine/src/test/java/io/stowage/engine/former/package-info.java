@@ -1,4 +1,4 @@
-/** The rules of released versions, beside a plainer look at the same. */
+/** Tests of the free-space calculations that older feature levels use. */
 @NullMarked
 package io.stowage.engine.former;
 

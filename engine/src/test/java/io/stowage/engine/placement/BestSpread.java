@@ -8,12 +8,14 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
- * How many distinct domains an extent can reach with segments on given candidates: new zones first, each of which is a new
- * rack as well, then new racks, each of which is a new brick; so at every level as many as there are new ones, or as
- * there are segments.
+ * The numbers of distinct zones, racks and bricks that an extent covers. A new zone is also a new rack and brick, so
+ * all three can be maximised together: each level gains one domain per new segment until the candidates offer no unused
+ * one.
  */
 record BestSpread(long zones, long racks, long bricks) {
-    /** What new segments reach beside those placed. */
+    /**
+     * Returns the best spread achievable by adding {@code segments} segments on the candidates to those already placed.
+     */
     static BestSpread reachable(
             final TwinCluster cluster, final List<Chunk> candidates, final List<Integer> placed, final int segments) {
         return new BestSpread(
@@ -37,7 +39,7 @@ record BestSpread(long zones, long racks, long bricks) {
         return used.size() + Math.min(segments, fresh);
     }
 
-    /** What an extent has reached. */
+    /** Returns the spread of an extent with segments on the given chunks. */
     static BestSpread of(final TwinCluster cluster, final List<Integer> placed) {
         return new BestSpread(
                 domains(cluster, placed, Place::zone).size(),

@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/** Reads a cluster as the engine shows it when it is asked; what it shows of space has a twin of its own. */
+/**
+ * Builds the model's view of a cluster from engine queries. The space figures are trusted here, because a separate
+ * model checks them.
+ */
 final class ClusterReader {
     private final PlacementWire wire;
     private final Map<Integer, Place> places = new HashMap<>();

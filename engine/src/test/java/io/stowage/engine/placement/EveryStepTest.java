@@ -19,15 +19,18 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * All steps of the naive rules in their order, at the newest level, on odd little clusters. A reply does not tell which candidates
- * were drawn, so the engine is asked to explain each choice.
+ * Checks every step of placement against the reference model, at the newest feature level on small irregular clusters.
+ * It uses the engine's explanations, because a reply does not show which candidates were sampled.
  */
 class EveryStepTest {
     private static final int TOPOLOGIES = Boolean.getBoolean("tests.long") ? 2_000 : 100;
     private static final int REQUESTS = 20;
     private static final int THIN_REQUESTS = 8;
 
-    /** Asked first in each cluster: odd requests seldom meet a sparse chunk while there is still a choice. */
+    /**
+     * Sent first in each cluster, because random requests rarely meet a chunk with sparse thin data while several
+     * candidates remain.
+     */
     private static final TwinRequest THIN =
             TwinRequest.replicas(1, 1).of(Purpose.NEW, SpaceClass.of(SpaceClass.CAPACITY, 1, 0));
 
@@ -74,7 +77,7 @@ class EveryStepTest {
         final Comparator<Chunk> byLoad = new LoadRules(before.model(), asked).lighterFirst();
         final List<Integer> placed = new ArrayList<>(request.existing());
         for (final Explanation.Segment segment : extent.segments()) {
-            // No chunk gets two segments, so those that are left have not changed since the extent began.
+            // No chunk gets two segments, so the remaining candidates are unchanged since the start of the extent.
             final Chunk chosen = before.chunk(
                     Objects.requireNonNull(segment.chosen()).place().chunk());
             final List<Chunk> drawn = segment.drawn().stream()

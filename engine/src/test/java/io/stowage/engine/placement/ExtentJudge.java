@@ -6,7 +6,7 @@ import io.stowage.model.placement.PreferenceRules;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Holds the picks of one granted extent against the rules, in their order. */
+/** Checks the chunks chosen for one granted extent, in order, against the model's placement rules. */
 final class ExtentJudge {
     private final TwinRequest request;
     private final List<Finding> findings;
@@ -21,9 +21,9 @@ final class ExtentJudge {
         placed = new ArrayList<>(request.existing());
     }
 
-    /** The state behind the extent. */
+    /** Checks the chosen chunks, records any violations, and returns the cluster with the extent's space reserved. */
     TwinCluster place(final List<Integer> picks) {
-        // Strict spread shows a chunk only once its turn has come.
+        // Ignore strict spread here, because it hides chunks that become feasible only for later segments.
         final HardRules loose = cluster.hardRules(request.with(request.partial(), false));
         final List<Chunk> candidates = rules().roomy(loose.feasible(placed));
         final PreferenceRules.Room room =
@@ -49,7 +49,9 @@ final class ExtentJudge {
         return cluster;
     }
 
-    /** False if the pick breaks a hard rule, behind which nothing can be said any more. */
+    /**
+     * Checks one chosen chunk. Returns false if it violates a hard rule, after which further checks are meaningless.
+     */
     private boolean judge(final int pick, final PreferenceRules.Room room) {
         final List<Chunk> feasible = cluster.hardRules(request).feasible(placed);
         if (feasible.stream().noneMatch(chunk -> chunk.id() == pick)) {

@@ -1,28 +1,28 @@
 package io.stowage.engine.placement;
 
-/** Something that an engine answered against the rules. */
+/** A violation of the placement rules in an engine's reply. */
 record Finding(Rule rule, String text) {
-    /** Which rule. */
+    /** The kind of violation. */
     enum Rule {
         /** A location breaks a hard rule. */
         HARD,
-        /** A pick is not in the best group by the rules 2 to 4. */
+        /** A chosen chunk is not in the best group according to preference rules 2 to 4. */
         GROUP,
-        /** The preferred chunk had to take the first segment. */
+        /** The preferred chunk should have received the first segment. */
         PREFERRED,
-        /** Others have more room, where none has room for a whole extent. */
+        /** No candidate has space for a whole extent, and the emptiest was not chosen. */
         ROOMIEST,
         /** The extent could be spread over more domains. */
         SPREAD,
-        /** New data eats the rebuild headroom. */
+        /** New data uses the rebuild headroom. */
         HEADROOM,
-        /** Refused though it is feasible, or granted in another shape than asked for. */
+        /** A feasible request was refused, or the grant does not match the request. */
         REFUSAL,
-        /** The result code tells the wrong story. */
+        /** The result code is wrong. */
         RESULT,
-        /** The funnel does not count what is there. */
+        /** The funnel's counts of chunks after each filter are wrong. */
         FUNNEL,
-        /** The state afterwards is not the state before with the picks. */
+        /** The new state is not the old state plus the granted segments. */
         STATE
     }
 

@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The rebuild headroom at level 1 of the rules, at which a new log begins; {@link io.stowage.model.placement.HeadroomRules} is the present one.
+ * Models the rebuild headroom of feature level 1, at which a new log starts.
+ * {@link io.stowage.model.placement.HeadroomRules} models the current rule.
  *
- * <p>What new data must leave for the rebuild of the largest failure domain. Whichever domain is lost, what would have to be reserved
- * for it must fit beside what the other chunks hold that take segments; and of their capacity only that counts which extents as wide
- * as the widest can use, one segment a node. Where that is nothing, no loss could be rebuilt, and nothing is kept.
+ * <p>New data must leave enough space to rebuild any one failure domain on the other eligible chunks. Their capacity
+ * counts only as far as the widest extent can use it, with one segment per node. If none of it is usable, no rebuild is
+ * possible and no headroom is kept.
  */
 record FormerHeadroomRules(TwinCluster cluster, TwinRequest request) {
-    /** Whether so many more bytes would eat into it. */
+    /** Returns whether allocating {@code bytes} more would use the rebuild headroom. */
     boolean isEatenBy(final long bytes) {
         return !request.protects() && isKept() && left() < bytes;
     }
@@ -39,14 +40,17 @@ record FormerHeadroomRules(TwinCluster cluster, TwinRequest request) {
         return free - largest(stakes.values()) - Settings.ppm(rest() - usable(), ppm);
     }
 
-    /** Capacity that is left when the domain with the most of it is gone. */
+    /** Returns the capacity in bytes that remains after losing the largest failure domain. */
     private long rest() {
         final Map<Integer, Long> domains = new HashMap<>();
         takers().forEach(chunk -> domains.merge(domain(chunk), space(chunk).capacity(), Long::sum));
         return domains.values().stream().mapToLong(Long::longValue).sum() - largest(domains.values());
     }
 
-    /** All of it, or as much for each segment of the widest extent as any unit may count for, whichever domain is gone. */
+    /**
+     * Returns how much of {@link #rest} the widest extents can use after losing any one domain. If uneven hosts limit
+     * it, this is the width times the most bytes that one host can contribute.
+     */
     private long usable() {
         final long largest = largest(units(null).values());
         long low = 0;
@@ -76,7 +80,10 @@ record FormerHeadroomRules(TwinCluster cluster, TwinRequest request) {
         return Math.max(1, Math.max(request.segmentsInAll(), cluster.width(request)));
     }
 
-    /** Capacity of the nodes that may hold a segment, or of the chunks where segments may share a node. */
+    /**
+     * Returns the capacity of each eligible host outside domain {@code lost} (null for none). A host is a node, or a
+     * chunk if segments may share a node.
+     */
     private Map<Integer, Long> units(final Integer lost) {
         final boolean nodesApart = cluster.settings().value(ConfigKey.MIN_SPREAD) != 0;
         final Map<Integer, Long> units = new HashMap<>();

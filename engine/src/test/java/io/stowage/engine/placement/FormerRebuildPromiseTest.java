@@ -14,7 +14,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** By the rules of level 2, sites are filled until the headroom refuses more; then each chunk or node is lost in turn, and all that it held is rebuilt elsewhere. */
+/**
+ * Tests the rebuild guarantee of feature level 2. Random clusters are filled until the headroom stops allocation. Then
+ * each chunk or node fails in turn, and all its segments must get a rebuild destination.
+ */
 class FormerRebuildPromiseTest {
     private static final int SITES = 40;
     private static final long EXTENT_BYTES = 64L << 20;
@@ -44,7 +47,7 @@ class FormerRebuildPromiseTest {
             wire.set(TwinSettings.HEADROOM_PROTECT_PPM, HEADROOM_PPM);
             final long[] rooms = StrandedRoomTest.build(wire, random, width);
             if (rooms.length == width) {
-                // Without a node more than an extent needs nothing can be rebuilt, and nothing is kept.
+                // Without a spare node no rebuild is possible, so no headroom is kept.
                 return 0;
             }
             final TwinRequest replicas = TwinRequest.replicas(width, 1);
@@ -72,7 +75,10 @@ class FormerRebuildPromiseTest {
         }
     }
 
-    /** Segments that find no place while some chunks are lost. */
+    /**
+     * Isolates the lost chunks and returns how many of their segments get no rebuild destination. Undoes both
+     * afterwards.
+     */
     private static int refused(
             final PlacementWire wire,
             final TwinRequest one,

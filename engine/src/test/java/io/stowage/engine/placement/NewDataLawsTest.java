@@ -14,8 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Nobody's writes stop while there is room: on random sites, what joins never lowers what new data may take, what is lost stops it only where no more than the configured share of
- * the rest is free, and where a released version took new data it is still taken. What may be taken is tried, extent by extent.
+ * Tests on random clusters that the rebuild headroom does not stop new data needlessly. Adding capacity never reduces
+ * what can be allocated. Losing a node stops allocation only if at most the configured share is free. A cluster that
+ * accepts data at an older feature level still does after an upgrade. Available space is measured by allocating it.
  */
 class NewDataLawsTest {
     private static final int SITES = 60;
@@ -26,7 +27,7 @@ class NewDataLawsTest {
     private static final Limits LIMITS = new Limits(256, 256, 4, 1_024, 2, 1 << 12, 1 << 9, 1 << 17);
     private static final int[][] KINDS = {{2, 0}, {3, 0}, {3, 0}, {4, 2}, {8, 3}};
 
-    /** A site under construction, with chunks of known sizes. */
+    /** A random cluster that can grow, and that tracks the sizes of its chunks. */
     private static final class Site implements AutoCloseable {
         private final String name;
         private final SplittableRandom random;
@@ -73,7 +74,7 @@ class NewDataLawsTest {
         void addChunk(final int node) {
             chunks.add(wire.registerChunk(node, ++ports, ""));
             sizes.add(0L);
-            // A disk that is not there yet has no size.
+            // Some chunks start with size 0, like a disk that is not attached yet.
             grow(chunks.size() - 1, random.nextInt(12) == 0 ? 0 : size());
         }
 
@@ -86,7 +87,7 @@ class NewDataLawsTest {
             wire.keepAlive(chunks.get(index), -1, Map.of(SpaceClass.CAPACITY, new long[] {sizes.get(index), 0}), false);
         }
 
-        /** Fills it by a share of what it takes, with all kinds of extents in turn. */
+        /** Allocates a random share of the available space, cycling through the kinds of extent. */
         void fill() {
             final long wanted = mostOf(kinds.getFirst()) * random.nextInt(10, 101) / 100;
             for (long placed = 0; placed < wanted; placed++) {
@@ -94,7 +95,7 @@ class NewDataLawsTest {
             }
         }
 
-        /** Extents of a kind that it takes now. All are given back. */
+        /** Returns how many extents of the given kind fit, by allocating them and freeing them again. */
         long mostOf(final TwinRequest kind) {
             final List<TwinOutcome> granted = new ArrayList<>();
             long most = 0;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 
-/** Makes requests up that an extent manager might send to a given cluster on a bad day; all of them well formed. */
+/** Generates random allocation requests for a given cluster. They are well formed, but favour edge cases. */
 final class OddRequest {
     private static final Purpose[] PURPOSES = {
         Purpose.NEW, Purpose.NEW, Purpose.NEW, Purpose.SINK, Purpose.ELEVATE, Purpose.TEMPORARY, Purpose.TEMPORARY
@@ -66,7 +66,7 @@ final class OddRequest {
         return ids.get(random.nextInt(ids.size()));
     }
 
-    /** Mostly by name; sometimes a part of an extent, sometimes more than one. */
+    /** Returns a random segment size: usually 0 for the default, sometimes smaller or larger than an extent. */
     private long segmentBytes() {
         final long extent = cluster.settings().value(ConfigKey.EXTENT_BYTES);
         return switch (random.nextInt(8)) {
@@ -77,7 +77,7 @@ final class OddRequest {
         };
     }
 
-    /** A few, or nearly all, among them ids that nobody has. */
+    /** Returns random chunks to exclude: usually none, otherwise a few or nearly all, together with unknown IDs. */
     private List<Integer> excluded() {
         final int roll = random.nextInt(12);
         final List<Integer> excluded = new ArrayList<>();
@@ -93,7 +93,7 @@ final class OddRequest {
         return List.copyOf(excluded);
     }
 
-    /** Chunks in whatever state, also of other pools; always for a temporary replica. */
+    /** Returns random chunks for the existing segments, in any state or pool. A temporary replica always gets some. */
     private List<Integer> existing(final Purpose purpose) {
         return purpose == Purpose.TEMPORARY || random.nextInt(6) == 0 ? some(random.nextInt(1, 5)) : List.of();
     }
@@ -104,7 +104,7 @@ final class OddRequest {
         return List.copyOf(shuffled.subList(0, Math.min(count, shuffled.size())));
     }
 
-    /** Not one that is excluded, for that is malformed. */
+    /** Returns a random preferred chunk, or 0 for none. It is never an excluded one, which would be malformed. */
     private int preferred(final TwinRequest request) {
         if (ids.isEmpty() || random.nextInt(3) > 0) {
             return 0;

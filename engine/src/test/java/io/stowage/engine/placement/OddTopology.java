@@ -7,9 +7,12 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** Builds a little cluster of a shape that nobody would plan, step by step, through commands. */
+/**
+ * Builds a small random cluster with irregular failure domains, sizes, usage and chunk states, by sending commands to
+ * an engine.
+ */
 final class OddTopology {
-    /** What is odd about the sizes of its chunks. */
+    /** The distribution of chunk sizes. */
     private enum Sizes {
         EQUAL,
         ONE_TWO_FOUR,
@@ -17,7 +20,7 @@ final class OddTopology {
         BELOW_AN_EXTENT
     }
 
-    /** What is odd about how full they are. */
+    /** The distribution of used space. */
     private enum Fill {
         NONE,
         RANDOM,
@@ -97,7 +100,10 @@ final class OddTopology {
         }
     }
 
-    /** Gives tiers to all but those that never spoke; a few were heard before and are silent now. */
+    /**
+     * Sends the first keepalives, which set the chunks' tiers. A few chunks never send one, and some become
+     * unresponsive afterwards.
+     */
     private void wake() {
         final Sizes sizes = Sizes.values()[random.nextInt(Sizes.values().length)];
         final boolean twoTiers = random.nextBoolean();
@@ -180,7 +186,7 @@ final class OddTopology {
         }
     }
 
-    /** Thin segments turn out to use little, so that their nominal size is far from what is allocated. */
+    /** Reports little used space for thin segments, so that nominal and allocated sizes differ widely. */
     private void measureThin() {
         alive.forEach((chunk, tiers) -> {
             tiers.values().forEach(figures -> figures[1] = random.nextInt(3) * GRAIN);

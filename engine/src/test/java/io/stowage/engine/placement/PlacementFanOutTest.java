@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** No size of a domain is assumed: what holds for a handful holds for one rack of thousands and for a zone of 100,000. */
+/** Tests placement with extreme failure domains: a single node, a rack of 5,000 nodes and a zone of 100,000 chunks. */
 class PlacementFanOutTest {
     private static final long CAPACITY = 1L << 40;
     private static final int CHUNKS_A_NODE = 4;

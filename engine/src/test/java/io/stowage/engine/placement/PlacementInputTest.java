@@ -11,12 +11,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What cannot be placed, or cannot be meant: the code that says so, the funnel that says why, and nothing reserved. */
+/**
+ * Tests infeasible and invalid allocation requests. Each gets the right result code and per-filter chunk counts (the
+ * funnel), and reserves nothing.
+ */
 class PlacementInputTest {
     private static final long EXTENT = 256L << 20;
     private static final int UNKNOWN = 99;
 
-    /** Codes of reasons that came with decision 0006. */
+    /** Raw codes of the reasons defined by design decision 0006. */
     private static final int PREFERS_EXCLUDED = 55;
 
     private static final int UNKNOWN_ZONE = 57;
@@ -41,7 +44,7 @@ class PlacementInputTest {
         }
     }
 
-    /** Refused, and not a byte of the state has changed. */
+    /** Asserts that the request is refused with the given result and reason, and leaves the state unchanged. */
     private TwinOutcome refused(final TwinRequest request, final ResultCode result, final int reason) {
         final long hash = wire.engine.stateHash();
         final TwinOutcome outcome = wire.reserve(request);
@@ -214,7 +217,7 @@ class PlacementInputTest {
         refused(TwinRequest.replicas(3, 1).with(false, true).beside(List.of(first), List.of()), ResultCode.NO_SPACE, 0);
     }
 
-    /** Nobody gets by more replicas what strict spread refuses for fewer. */
+    /** Requesting more replicas must not bypass a refusal by strict spread. */
     @Test
     void shouldNotBeLessStrictWithMoreReplicas() {
         wire.chunk(4, "z2", "r3", 10 * EXTENT);
@@ -228,7 +231,7 @@ class PlacementInputTest {
                 .isEqualTo(ResultCode.OK);
     }
 
-    /** The other zones of the cluster have no chunk of the pool. */
+    /** The pool has chunks in only one zone, so strict spread must ignore the other zones. */
     @Test
     void shouldReckonStrictSpreadByThePool() {
         final int pool = wire.createPool("p");

@@ -4,7 +4,10 @@ import io.stowage.codecs.ResultCode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Holds the outcome of one request against the rules, extent by extent, with the state that each pick leaves behind. */
+/**
+ * Checks the reply to one allocation request against the model's rules, extent by extent, updating the model after each
+ * chosen chunk.
+ */
 final class PlacementJudge {
     private final TwinRequest request;
     private final TwinOutcome outcome;
@@ -17,7 +20,7 @@ final class PlacementJudge {
         cluster = before;
     }
 
-    /** The state that the granted picks leave, and all that is wrong with them. */
+    /** The expected cluster after the granted segments, and all violations found. */
     record Verdict(TwinCluster after, List<Finding> findings) {}
 
     static Verdict judge(final TwinCluster before, final TwinRequest request, final TwinOutcome outcome) {
@@ -31,7 +34,10 @@ final class PlacementJudge {
         return new Verdict(judge.cluster, List.copyOf(judge.findings));
     }
 
-    /** As many chunks as it says, and as many extents as its result allows. */
+    /**
+     * Checks that the reply's sizes, counts and result agree with each other and with the request, and records a
+     * violation if not.
+     */
     private boolean hasShape() {
         final int segments = request.segments();
         final boolean fits = outcome.segmentsPerExtent() == segments

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Rule 5 by its statistics: which of the best chunks takes a segment is left to chance, weighed by capacity and load. The seed
- * of the cluster is fixed, so that what passes once passes always.
+ * Tests the statistics of placement rule 5: the choice among the best chunks is random, weighted by capacity and load.
+ * A fixed cluster seed makes the results repeatable.
  */
 class PlacementLoadTest {
     private static final long MIB = 1L << 20;
@@ -28,7 +28,10 @@ class PlacementLoadTest {
     private static final int TEN = 10;
     private static final int PICKS = 10_000;
 
-    /** Share of the picks that the better half gets of two candidates, one of them at least in it. */
+    /**
+     * The expected share of picks for the less loaded half of the chunks: the probability that at least one of two
+     * samples is in it.
+     */
     private static final double BETTER_HALF = 0.75;
 
     private final PlacementWire wire =
@@ -49,7 +52,7 @@ class PlacementLoadTest {
         }
     }
 
-    /** Chunks on nodes in racks of their own in one zone, numbered on. */
+    /** Adds chunks in one zone, each with its own node and rack, numbered from {@code first}. Returns their IDs. */
     private List<Integer> chunks(final int first, final int count, final long capacityBytes) {
         final List<Integer> chunks = new ArrayList<>();
         for (int number = first; number < first + count; number++) {
@@ -62,7 +65,10 @@ class PlacementLoadTest {
         chunks.forEach(chunk -> rows.add(new PlacementWire.Row(chunk, spaceClass, bytes)));
     }
 
-    /** Segments so small that they change no load, each given back at once or all at the end. */
+    /**
+     * Repeats the request and returns how often each chunk was picked. The segments are too small to affect load
+     * noticeably.
+     */
     private Map<Integer, Integer> picks(final TwinRequest request) {
         final Map<Integer, Integer> picks = new HashMap<>();
         for (int i = 0; i < PICKS; i++) {
@@ -227,7 +233,7 @@ class PlacementLoadTest {
         assertThat(share(picks(request), thick)).isCloseTo(BETTER_HALF, within(0.03));
     }
 
-    /** What another pool has free is of no use to one that is full. */
+    /** Free space in another pool must not hide that this pool is short of space. */
     @Test
     void shouldTellByThePoolWhetherSpaceIsScarce() {
         final int thin = SpaceClass.of(SpaceClass.CAPACITY, 1, 0);

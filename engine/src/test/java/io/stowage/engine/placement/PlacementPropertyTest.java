@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Thousands of odd little clusters and odder requests: whatever the engine answers is held against the naive twin of the
- * rules. A failure prints its seed, the cluster and the request; {@code -Dstowage.placement.seed=} tries one seed alone.
+ * Checks the engine's replies to random requests on many small random clusters against the reference model. A failure
+ * prints the seed, cluster and request; {@code -Dstowage.placement.seed=} runs a single seed.
  */
 @Tag("sized")
 class PlacementPropertyTest {
@@ -38,7 +38,10 @@ class PlacementPropertyTest {
         }
     }
 
-    /** What a request's extents take is reserved together in the end, and still each of them goes by those before it. */
+    /**
+     * A request's extents are reserved in one batch at the end, but each placement must account for the extents before
+     * it.
+     */
     @Test
     void shouldPlaceExtentsTogetherAsItPlacesThemOneByOne() {
         for (long seed = 0; seed < TOPOLOGIES; seed++) {
@@ -55,8 +58,8 @@ class PlacementPropertyTest {
                     assertThat(outcome.chunks())
                             .as("seed %d, request %d: %s", seed, i, request)
                             .isEqualTo(oneByOne(apart, request));
-                    // The extent that failed has drawn something, and only a request that is refused as a whole takes
-                    // that back.
+                    // The engines diverge after a partial grant: the failed extent consumed random numbers, which only
+                    // a full refusal rolls back.
                     isPartial = outcome.result() == ResultCode.PARTIAL;
                 }
                 assertThat(new ClusterReader(together).read().chunks())

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The twin itself, on clusters small enough to check by hand: chunk 11 stands in zone 1 and rack 1, 25 in zone 2. */
+/**
+ * Tests the reference model of placement on clusters small enough to check by hand. A chunk's ID encodes its location:
+ * 121 is in zone 1 and rack 12.
+ */
 class PlacementTwinTest {
     private static final long EXTENT = 256L << 20;
     private static final TwinRequest THREE = TwinRequest.replicas(3, 1);
@@ -39,7 +42,9 @@ class PlacementTwinTest {
 
     private final TreeMap<Integer, Chunk> chunks = new TreeMap<>();
 
-    /** A chunk of 100 extents on a node of its own, in zone id / 100 and rack id / 10. */
+    /**
+     * Adds a chunk with a capacity of 100 extents on its own node, in zone {@code id / 100} and rack {@code id / 10}.
+     */
     private void chunk(final int id, final int usedExtents) {
         chunk(id, Place.of(id / 100, id / 10, 0, id), 100, usedExtents);
     }
@@ -237,14 +242,17 @@ class PlacementTwinTest {
                 .isFalse();
     }
 
-    /** Sizes 400, 400, 100, 100, 100: a large one is lost, and of the other only what the small ones match counts. */
+    /**
+     * Node sizes are 400, 400, 100, 100 and 100. After one large node is lost, the other is usable only as far as the
+     * small ones can hold the siblings.
+     */
     @Test
     void shouldCountNoNodeForMoreThanTheOthersCanMatch() {
         settings.put(ConfigKey.REBUILD_HEADROOM, 2L);
         List.of(111, 112).forEach(id -> chunk(id, Place.of(1, 11, 0, id), 400, 0));
         List.of(121, 131, 141).forEach(id -> chunk(id, 0));
 
-        // 400, 100, 100 and 100 hold 150 extents of 3, of which the large one has a segment each.
+        // Nodes of 400, 100, 100 and 100 hold 150 three-replica extents, each with one segment on the large node.
         assertThat(new FormerHeadroomRules(cluster(), THREE).isEatenBy(450 * EXTENT))
                 .isFalse();
         assertThat(new FormerHeadroomRules(cluster(), THREE).isEatenBy(450 * EXTENT + 1))
@@ -263,7 +271,7 @@ class PlacementTwinTest {
         });
         final TwinRequest one = TwinRequest.replicas(1, 1);
 
-        // 100 nominal extents of the lost one go beside 2 x 10 allocated.
+        // The lost chunk's 100 nominal extents must fit in addition to the 2 x 10 allocated on the others.
         assertThat(new FormerHeadroomRules(cluster(), one).isEatenBy(80 * EXTENT))
                 .isFalse();
         assertThat(new FormerHeadroomRules(cluster(), one).isEatenBy(80 * EXTENT + 1))

@@ -26,19 +26,22 @@ import java.util.function.Consumer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
-/** An engine that is spoken to in commands; one that a test cannot do without fails unless it is taken. */
+/**
+ * An engine for placement tests, driven by commands and starting at feature level 1. Setup commands other than
+ * {@link #set} throw if they are refused.
+ */
 final class PlacementWire implements AutoCloseable {
-    /** Asks for space; the other one's reports fill chunks. */
+    /** The extent manager that requests space. {@link #FILLING_EM} fills chunks through its report. */
     static final int EM = 1;
 
     static final int FILLING_EM = 2;
 
-    /** Enough for odd little clusters, and quickly taken. */
+    /** Table limits that suffice for small random clusters and are quick to allocate. */
     static final Limits LITTLE = new Limits(128, 256, 4, 128, 2, 1 << 10, 1 << 9, 1 << 10);
 
     final Engine engine;
 
-    /** Segments of the widest extent that was granted, by pool and tier. */
+    /** The width of the widest extent granted so far, by pool and tier. */
     final Map<Integer, Integer> widths = new HashMap<>();
 
     private final Map<Integer, List<Integer>> chunksByNode = new TreeMap<>();
@@ -62,12 +65,12 @@ final class PlacementWire implements AutoCloseable {
         return sender(Role.EXTENT_MANAGER, id);
     }
 
-    /** From now on, some chunks tell of a fallen link, and some of a failing disk. */
+    /** Makes later keepalives report a reduced link speed for some chunks and a failing disk for some. */
     void tellOfPoorDisks() {
         hasPoorDisks = true;
     }
 
-    /** Lets time pass until their scores are lowered; nobody falls silent meanwhile. */
+    /** Advances time until degraded disks have lower health scores, without letting any chunk time out. */
     void judgeDisks() {
         set(ConfigKey.CHUNK_SESSION_TIMEOUT_MS.value(), 3_600_000);
         set(ConfigKey.DISK_HEALTH_SHARE_PPM.value(), 1_000_000);
@@ -76,7 +79,7 @@ final class PlacementWire implements AutoCloseable {
         }
     }
 
-    /** By the newest rules, which a new log has to be raised to. */
+    /** Raises the engine to the newest feature level. */
     PlacementWire atTheNewestLevel() {
         return at(RulesLevel.NEWEST);
     }
@@ -86,7 +89,7 @@ final class PlacementWire implements AutoCloseable {
         return this;
     }
 
-    /** Asks a query of fixed fields, as an operator. */
+    /** Sends a query without repeating groups as an operator, and returns the reply. */
     <E extends MessageEncoderFlyweight, D extends MessageDecoderFlyweight> D query(
             final E query, final Consumer<E> fields, final D reply) {
         fields.accept(local.begin(query, operator));
@@ -98,7 +101,7 @@ final class PlacementWire implements AutoCloseable {
         local.tick(ms);
     }
 
-    /** By raw code, for the enum may not have the key yet. */
+    /** Changes a setting, identified by its raw code so that keys missing from the enum can be used. */
     ResultCode set(final int key, final long value) {
         final SetConfigEncoder encoder =
                 local.begin(new SetConfigEncoder(), operator).value(value);
@@ -130,7 +133,7 @@ final class PlacementWire implements AutoCloseable {
         return chunk;
     }
 
-    /** A node of its own, with one healthy chunk of one tier. */
+    /** Adds a healthy chunk with only a capacity tier on its own node, and returns its ID. */
     int chunk(final int number, final String zone, final String rack, final long capacityBytes) {
         registerNode(number, zone, rack, "");
         final int chunk = registerChunk(number, 1, "");
@@ -142,7 +145,10 @@ final class PlacementWire implements AutoCloseable {
         return keepAlive(chunk, fence, tiers, warning, 0);
     }
 
-    /** Tiers with their capacity and what is used of it by normal thin segments; returns the fence. */
+    /**
+     * Sends a keepalive and returns the new fence. Each tier's array holds its capacity and the bytes used by thin
+     * segments of normal priority.
+     */
     long keepAlive(
             final int chunk,
             final long fence,
@@ -183,10 +189,10 @@ final class PlacementWire implements AutoCloseable {
         local.require(local.completeRemoval(operator, chunk, false));
     }
 
-    /** One segment of so many bytes, as a report tells it. */
+    /** A report row with a single segment of the given size. */
     record Row(int chunk, int spaceClass, long bytes) {}
 
-    /** The whole report of the extent manager that fills chunks. */
+    /** Sends a complete space report as {@link #FILLING_EM}. */
     void report(final List<Row> rows) {
         local.require(local.reportBegin(em(FILLING_EM), 1));
         final SpaceRowsWriter fragment = local.reportRows(em(FILLING_EM), 1);
@@ -198,7 +204,7 @@ final class PlacementWire implements AutoCloseable {
         local.require(local.reportEnd(em(FILLING_EM), 1, rows.size(), checksum));
     }
 
-    /** Reserves, and tells how the engine chose. */
+    /** Applies the allocation request and returns the engine's explanation of its choices. */
     Explanation explain(final TwinRequest wanted) {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encode(wanted);
         return engine.explain(
@@ -234,12 +240,12 @@ final class PlacementWire implements AutoCloseable {
         return outcome;
     }
 
-    /** Chunks by their node, in the order of their registration. */
+    /** Returns the chunk IDs of each node, in order of registration. */
     List<List<Integer>> chunksByNode() {
         return List.copyOf(chunksByNode.values());
     }
 
-    /** Asks for a place for the segment of an extent that a chunk has lost; 0: there is none. */
+    /** Requests a rebuild of the extent's segment on chunk {@code lost}. Returns the destination, or 0 if refused. */
     int rebuild(final TwinRequest extent, final int lost, final List<Integer> chunks) {
         final ReserveForRepositionWriter reposition = local.reposition(em(EM), 1, RepositionKind.RECOVER);
         reposition
@@ -257,7 +263,7 @@ final class PlacementWire implements AutoCloseable {
                 .destination();
     }
 
-    /** Gives the places back that {@link #rebuild} was granted. */
+    /** Frees the destinations that {@link #rebuild} reserved. */
     void forgetRebuilt(final TwinRequest extent, final List<Integer> destinations) {
         final FreeWriter free = local.free(em(EM), true, 1, 0, extent.bytes());
         destinations.forEach(free::chunk);
@@ -292,7 +298,7 @@ final class PlacementWire implements AutoCloseable {
                 List.copyOf(chunks));
     }
 
-    /** Gives back what a request of new thick data on the capacity tier was granted. */
+    /** Frees the segments of a grant, which must be thick, of normal priority and in the capacity tier. */
     void free(final TwinOutcome granted) {
         final FreeWriter free = local.free(em(EM), false, 1, 0, granted.segmentBytes());
         granted.chunks().forEach(free::chunk);

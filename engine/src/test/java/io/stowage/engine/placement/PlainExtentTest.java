@@ -6,7 +6,10 @@ import io.stowage.codecs.Purpose;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The short way grants what the steps of the spread would. An engine that explains a choice never takes it. */
+/**
+ * Tests that the placement fast path grants the same chunks as the full algorithm. An engine that explains its choices
+ * never takes the fast path, so it serves as the reference.
+ */
 class PlainExtentTest {
     private static final int TOPOLOGIES = 200;
     private static final int REQUESTS = 16;

@@ -8,13 +8,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What is kept for a rebuild is kept at every moment, however often chunks have filled up and emptied before. */
+/** Tests that the rebuild headroom is still enforced after many reservations have been made and rolled back. */
 class RebuildHeadroomTest {
     private static final long EXTENT = 256L << 20;
     private static final int CHUNKS = 4;
     private static final int EXTENTS_A_CHUNK = 3;
 
-    /** Far more than what makes the engine count everything anew. */
+    /** Far more attempts than it takes to trigger a full recalculation of the headroom. */
     private static final int ATTEMPTS = 4_000;
 
     private final PlacementWire wire = new PlacementWire(PlacementWire.LITTLE, 1);

@@ -8,7 +8,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Whether it was right to stop where an engine stopped, and whether it says why. */
+/**
+ * Checks against the model that a refusal or partial grant was justified, and that its result code and funnel are
+ * correct.
+ */
 record RefusalJudge(TwinCluster cluster, TwinRequest request, TwinOutcome outcome, List<Finding> findings) {
     void judge() {
         if (outcome.result() == ResultCode.OK) {
@@ -22,7 +25,7 @@ record RefusalJudge(TwinCluster cluster, TwinRequest request, TwinOutcome outcom
         }
     }
 
-    /** The state in which the extent was refused is known. */
+    /** Checks a refusal for which the cluster's state at the refused extent is known. */
     private void judgeLastExtent() {
         final HardRules rules = cluster.hardRules(request);
         final int most = rules.mostSegments(request.existing()).size();
@@ -39,8 +42,8 @@ record RefusalJudge(TwinCluster cluster, TwinRequest request, TwinOutcome outcom
     }
 
     /**
-     * What is lacking is domains, not space, where every chunk that is separable from the segments got one, whatever the space
-     * of the others; and where a chunk with room is left that only strict spread rules out.
+     * Checks the result code. It must be {@code NO_DOMAIN} instead of {@code NO_SPACE} if unlimited space would not
+     * allow more segments, or if a chunk with enough space is ruled out only by strict spread.
      */
     private void judgeResult(final HardRules rules, final int most, final boolean eatsHeadroom) {
         final Set<ResultCode> right = EnumSet.noneOf(ResultCode.class);
@@ -63,8 +66,9 @@ record RefusalJudge(TwinCluster cluster, TwinRequest request, TwinOutcome outcom
     }
 
     /**
-     * A refusal for the headroom counts what was there before the extent; what strict spread would have left is not reckoned here. Chunks that the unseen picks of another have filled may count as having
-     * the space or not.
+     * Checks the funnel. After a refusal for headroom it must match the counts before the extent, except that the
+     * spread count is not checked for strict spread. After other refusals, chunks that the rolled-back segments may
+     * have filled can be counted either way.
      */
     private void judgeFunnel(final HardRules rules, final int most, final boolean eatsHeadroom) {
         final TwinFunnel before = TwinFunnel.of(cluster, request);
@@ -87,8 +91,9 @@ record RefusalJudge(TwinCluster cluster, TwinRequest request, TwinOutcome outcom
     }
 
     /**
-     * The state in which an extent was refused is not known, for what came before it was taken back. But where enough domains
-     * have a chunk with room for a segment of every extent, no choice can have led into a corner.
+     * Checks a refusal whose earlier extents were rolled back, so that the state at the refused extent is unknown. The
+     * refusal is certainly wrong if the headroom allows the request and enough domains have a chunk that fits one
+     * segment of every extent.
      */
     private void judgeUnseen() {
         final long bytes = request.segmentBytes(cluster.settings()) * request.extents();

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is remembered of room changes no decision: an engine that has to look anew each time, as after a restart, grants the same. */
+/**
+ * Tests that cached free-space totals change no decision: an engine that recomputes them for every request, as after a
+ * restart, grants the same chunks.
+ */
 @Tag("sized")
 class RememberedRoomTest {
     private static final int SITES = Boolean.getBoolean("tests.long") ? 150 : 40;
@@ -57,7 +60,7 @@ class RememberedRoomTest {
                 final TwinRequest wanted = TwinRequest.replicas(random.nextInt(2, 4), 1)
                         .sized(EXTENT_BYTES)
                         .times(random.nextInt(1, 12));
-                // All is made anew before the next decision.
+                // Applying a setting invalidates the cached totals.
                 forgets.set(TwinSettings.EXTENT_BYTES, EXTENT_BYTES);
                 final TwinOutcome outcome = remembers.reserve(wanted);
                 assertThat(forgets.reserve(wanted).chunks())

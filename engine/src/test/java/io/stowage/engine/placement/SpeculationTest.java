@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** An extent that was chosen ahead is the one that would have been chosen anyway. */
+/**
+ * Tests that a placement computed speculatively, while the engine is idle, equals the one it would compute on demand.
+ */
 class SpeculationTest {
     private static final int TOPOLOGIES = 300;
     private static final int REQUESTS = 24;
@@ -65,7 +67,7 @@ class SpeculationTest {
         assertThat(chosenAhead).as("extents chosen ahead").isGreaterThan(TOPOLOGIES);
     }
 
-    /** Mostly without wishes, as requests are that can be foreseen. */
+    /** Returns a random request, usually without preferences or exclusions so that speculation applies. */
     private static TwinRequest anyOf(final PlacementWire wire, final SplittableRandom random) {
         return random.nextInt(4) == 0
                 ? OddRequest.make(new ClusterReader(wire).read(), random)

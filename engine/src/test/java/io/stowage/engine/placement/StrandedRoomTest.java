@@ -10,7 +10,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sites of unequal nodes are filled to the last extent that fits, one by one and at once. */
+/**
+ * Tests that no space is stranded: clusters of unequal nodes accept the theoretical maximum of extents, whether
+ * requested singly or in batches.
+ */
 class StrandedRoomTest {
     private static final int SITES = 60;
     private static final long EXTENT_BYTES = 64L << 20;
@@ -63,7 +66,7 @@ class StrandedRoomTest {
         }
     }
 
-    /** Zones of some nodes each take the place of the nodes. */
+    /** With strict spread, the maximum depends on the sizes of zones instead of nodes. */
     @ParameterizedTest
     @ValueSource(longs = {0, 1_000})
     void shouldPlaceAsManyAsFitWithStrictSpread(final long firstSeed) {
@@ -96,7 +99,7 @@ class StrandedRoomTest {
         }
     }
 
-    /** Segments that each node has room for. */
+    /** Builds a random cluster of at least {@code width} nodes, and returns how many segments fit on each. */
     static long[] build(final PlacementWire wire, final SplittableRandom random, final int width) {
         final int nodes = width + random.nextInt(random.nextInt(4) == 0 ? 60 : 8);
         final int zones = random.nextInt(1, 8);

@@ -15,7 +15,10 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A cluster at one moment, and the naive rules in it; placing a segment makes another one. Its zones are all there are, empty ones among them. */
+/**
+ * An immutable view of a cluster to which the reference model's rules can be applied. {@code zones} lists all zones,
+ * including empty ones.
+ */
 record TwinCluster(
         Settings settings, SequencedMap<Integer, Chunk> chunks, List<Integer> zones, Map<Integer, Integer> widths) {
     private static final Comparator<Chunk> BY_PLACE = Comparator.comparingInt(
@@ -40,12 +43,12 @@ record TwinCluster(
         return new PreferenceRules(model(), request.model(settings), List.copyOf(placed));
     }
 
-    /** Largest segment of the request's class and purpose that a chunk still takes. */
+    /** Returns the size in bytes of the largest segment of the request's class and purpose that fits on the chunk. */
     long room(final TwinRequest request, final Chunk chunk) {
         return request.model(settings).room(model(), chunk);
     }
 
-    /** With a segment of the request on a chunk. */
+    /** Returns a copy with one segment of the request added to the given chunk. */
     TwinCluster with(final int id, final TwinRequest request) {
         final Chunk old = chunk(id);
         final Tier tier = request.kind().tier();
@@ -75,7 +78,7 @@ record TwinCluster(
         return new TwinCluster(settings, changed, zones, widths);
     }
 
-    /** Segments of the widest extent that was granted before in the pool and tier of a request; 0: there was none. */
+    /** Returns the width of the widest extent granted so far in the request's pool and tier, or 0 if there is none. */
     int width(final TwinRequest request) {
         return widths.getOrDefault(request.poolAndTier(), 0);
     }

@@ -9,7 +9,7 @@ import io.stowage.model.placement.HardRules;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** How many chunks are left after each filter. */
+/** The number of chunks that remain after each placement filter. */
 record TwinFunnel(
         long registered, long inPool, long inUse, long healthy, long notIsolated, long tier, long space, long spread) {
     static final TwinFunnel NONE = new TwinFunnel(0, 0, 0, 0, 0, 0, 0, 0);
@@ -26,7 +26,7 @@ record TwinFunnel(
                 funnel.spread());
     }
 
-    /** Counted before any segment of the extent is placed. */
+    /** Returns the model's counts before any segment of the extent is placed. */
     static TwinFunnel of(final TwinCluster cluster, final TwinRequest request) {
         final HardRules loose = cluster.hardRules(request.with(request.partial(), false));
         final List<Predicate<Chunk>> filters = List.of(
@@ -47,7 +47,9 @@ record TwinFunnel(
         return new TwinFunnel(left[0], left[1], left[2], left[3], left[4], left[5], left[6], left[7]);
     }
 
-    /** Whether the filters before space and spread, which placing cannot change, let through the same. */
+    /**
+     * Returns whether the counts agree for all filters before space and spread, which placing segments cannot change.
+     */
     boolean agreesBeforeSpace(final TwinFunnel other) {
         return registered == other.registered
                 && inPool == other.inPool

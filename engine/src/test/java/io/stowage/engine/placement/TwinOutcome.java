@@ -3,7 +3,7 @@ package io.stowage.engine.placement;
 import io.stowage.codecs.ResultCode;
 import java.util.List;
 
-/** What an engine answered to a request of one item. */
+/** The engine's decoded reply to an allocation request with one item. */
 record TwinOutcome(
         ResultCode result,
         int reason,

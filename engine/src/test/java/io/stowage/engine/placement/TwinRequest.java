@@ -11,7 +11,10 @@ import io.stowage.model.space.SegmentKind;
 import io.stowage.model.space.Settings;
 import java.util.List;
 
-/** One item of a reservation; 0 stands for nothing, as on the wire. */
+/**
+ * An immutable allocation item that can be given to both the engine and the reference model. As on the wire, 0 means
+ * "not set".
+ */
 record TwinRequest(
         Purpose purpose,
         int spaceClass,
@@ -28,15 +31,15 @@ record TwinRequest(
         List<Integer> excluded,
         List<Integer> existing) {
 
-    /** The pool that requests mean when they name none. */
+    /** The ID of the pool used by a request that names none. */
     static final int DEFAULT_POOL = 1;
 
-    /** Replicas of new thick data on the capacity tier of the default pool, without wishes. */
+    /** Returns a request for new thick replicas in the capacity tier of the default pool, without preferences. */
     static TwinRequest replicas(final int replicas, final long extents) {
         return new TwinRequest(Purpose.NEW, 0, 0, replicas, 0, 0, extents, 0, 0, 0, false, false, List.of(), List.of());
     }
 
-    /** As many extents of the same kind, as far as they go. */
+    /** Returns a copy that requests {@code count} extents and accepts a partial grant. */
     TwinRequest times(final long count) {
         return new TwinRequest(
                 purpose,
@@ -185,12 +188,12 @@ record TwinRequest(
         return pool == 0 ? DEFAULT_POOL : pool;
     }
 
-    /** Segments that are asked for, of each extent. */
+    /** Returns the number of requested segments per extent. */
     int segments() {
         return replicas + data + parity;
     }
 
-    /** Segments that an extent then has. */
+    /** Returns the extent's width after the grant: existing plus requested segments. */
     int segmentsInAll() {
         return existing.size() + segments();
     }
@@ -199,7 +202,7 @@ record TwinRequest(
         return SpaceClass.isThin(spaceClass);
     }
 
-    /** Tells the tiers of all pools apart. */
+    /** Returns a map key that is unique for the request's pool and tier. */
     int poolAndTier() {
         return poolId() * SpaceClass.TIERS + SpaceClass.tier(spaceClass);
     }
@@ -224,7 +227,7 @@ record TwinRequest(
                 Priority.get((short) SpaceClass.priority(spaceClass)));
     }
 
-    /** What the naive rules are asked for each extent. */
+    /** Returns the reference model's request for one extent. */
     Request model(final Settings settings) {
         return new Request(
                 poolId(),

@@ -1,5 +1,5 @@
 /**
- * Holds the engine to the naive rules of {@code io.stowage.model.placement}: judges of what it answered, and the odd clusters and
- * requests on which both are tried. Talks to the engine in commands and queries only.
+ * Tests the engine's placement against the reference model in {@code io.stowage.model.placement}. Contains checkers for
+ * replies, and generators of random clusters and requests. The tests use the engine only through commands and queries.
  */
 package io.stowage.engine.placement;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The index beside its naive twin, a hash map. */
+/** Compares {@link SpaceIndex} with a hash map. */
 class SpaceIndexTest {
     private static final int CLASSES = 8;
     private static final int MAX_ROWS = 20_000_000;
@@ -22,7 +22,7 @@ class SpaceIndexTest {
     void shouldFindWhatItsTwinFinds(final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final int capacity = random.nextInt(1, 200);
-        // Few distinct keys, so that runs of entries grow together and are torn apart again.
+        // Few distinct keys, so that probe sequences often merge and are split again by removals.
         final int chunks = 1 + capacity / 4;
         final Map<Long, Integer> twin = new HashMap<>();
         try (TableMemory memory = new TableMemory()) {

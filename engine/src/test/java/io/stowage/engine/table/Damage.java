@@ -1,16 +1,16 @@
 package io.stowage.engine.table;
 
-/** Makes figures in tables wrong, to see whether it is noticed. */
+/** Corrupts values in tables, to test that the corruption is detected. */
 public final class Damage {
     private Damage() {}
 
-    /** Changes a figure of 8 bytes. */
+    /** Adds {@code change} to the {@code long} at the given byte offset of a row. */
     public static void addLong(final RowTable table, final int row, final int offset, final long change) {
         final int at = table.offset(row) + offset;
         table.buffer.putLong(at, table.buffer.getLong(at) + change);
     }
 
-    /** Changes a figure of 4 bytes. */
+    /** Adds {@code change} to the {@code int} at the given byte offset of a row. */
     public static void addInt(final RowTable table, final int row, final int offset, final int change) {
         final int at = table.offset(row) + offset;
         table.buffer.putInt(at, table.buffer.getInt(at) + change);

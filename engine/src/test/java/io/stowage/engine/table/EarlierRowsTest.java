@@ -7,7 +7,10 @@ import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A table whose rows have grown, beside one of the version before: up to the level that has the new fields, both are the same to the byte. */
+/**
+ * Tests that a table with appended row fields hashes and saves exactly like its older layout, below the feature level
+ * that adds those fields.
+ */
 class EarlierRowsTest {
     private static final int CAPACITY = 5_000;
     private static final int SHORT = 24;
@@ -41,7 +44,7 @@ class EarlierRowsTest {
             final Rows expected = new Rows(memory, new int[] {SHORT, LONG});
             old.fill(count);
             expected.fill(count);
-            grown.fill(CAPACITY); // is to be gone
+            grown.fill(CAPACITY); // Loading must overwrite these rows.
             final ExpandableArrayBuffer bytes = saved(old, BEFORE);
 
             grown.copyFrom(bytes, 0, old.usedLength(BEFORE), BEFORE);
@@ -77,7 +80,7 @@ class EarlierRowsTest {
             super(memory, "rows", rowLengths, CAPACITY);
         }
 
-        /** What both versions write into a row, and some free rows. */
+        /** Fills the fields that both layouts share with seeded random values, then frees every third row. */
         void fill(final int count) {
             final SplittableRandom random = new SplittableRandom(count);
             while (highWater() < count) {

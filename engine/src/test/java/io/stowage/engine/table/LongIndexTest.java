@@ -8,14 +8,14 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The index beside its naive twin, a hash map. */
+/** Compares {@link LongIndex} with a hash map. */
 class LongIndexTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
     void shouldFindWhatItsTwinFinds(final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         final int capacity = random.nextInt(1, 200);
-        // Few distinct keys, so that runs of slots grow together and are torn apart again.
+        // Few distinct keys, so that probe sequences often merge and are split again by removals.
         final int keys = capacity * 2;
         final Map<Long, Integer> twin = new HashMap<>();
         try (TableMemory memory = new TableMemory()) {

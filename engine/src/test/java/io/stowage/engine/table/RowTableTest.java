@@ -8,7 +8,9 @@ import org.agrona.collections.IntArrayList;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rows are taken and given back; what is tried and taken back leaves the table as it was, byte for byte. */
+/**
+ * Tests that allocating rows and freeing them in reverse order restores a table byte for byte, as rollbacks require.
+ */
 class RowTableTest {
     private static final int CAPACITY = 12;
 

@@ -19,18 +19,24 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** The way to the {@link StorageDaemon}s: reads and writes for the volumes, and the calls that the keeper needs. Without tiers, {@code Disks} would do. */
+/**
+ * The HTTP client of the {@link StorageDaemon}s. It reads and writes segments for the volumes, and copies, lists and
+ * deletes them for the keeper. A store without tiers needs to implement only {@code Disks}.
+ */
 final class Daemons implements TieredDisks {
     private static final long TIMEOUT_SECONDS = 5;
 
-    /** The least time that a copy or conversion holds its slots, {@code -DcopyMs}: leaves slow disks time for the volumes. */
+    /**
+     * The minimum duration of a copy or conversion ({@code -DcopyMs}). Holding the slots longer leaves slow disks time
+     * for volume I/O.
+     */
     private static final long COPY_MS = Long.getLong("copyMs", 0);
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final int manager;
 
-    /** The daemon has less than the generation that was asked for. */
+    /** Thrown when the daemon's segment is older than the requested generation. */
     static final class StaleException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
@@ -47,7 +53,7 @@ final class Daemons implements TieredDisks {
                 .header("Generation", String.valueOf(extent.generation())));
     }
 
-    /** The generation of the segment that was read. */
+    /** Returns the generation of the segment that was read. */
     static long generation(final HttpResponse<byte[]> answer) {
         return answer.headers().firstValueAsLong("Generation").orElseThrow();
     }
@@ -117,7 +123,7 @@ final class Daemons implements TieredDisks {
                 .whenComplete((_, failure) -> {
                     if (failure != null) {
                         Errors.endIfOutOfMemory(failure);
-                        // Else a request to a daemon that hangs would keep its bytes in memory.
+                        // Otherwise a request to a hung daemon would keep its body in memory.
                         sent.cancel(true);
                     }
                 })

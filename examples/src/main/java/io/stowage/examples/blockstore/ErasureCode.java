@@ -4,9 +4,10 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * The code 2+1. Shard 0 has the first half of each sector, shard 1 the second half, and shard 2 the XOR of both.
+ * A 2+1 erasure code. Shard 0 has the first half of each sector, shard 1 the second half, and shard 2 the XOR of both.
  *
- * <p>Because a stripe is one sector, a write of whole sectors reads nothing, and an interrupted write cannot damage other sectors.
+ * <p>Because a stripe is one sector, a write of whole sectors reads nothing, and an interrupted write cannot damage
+ * other sectors.
  */
 final class ErasureCode {
     static final int SECTOR_BYTES = 512;
@@ -27,7 +28,7 @@ final class ErasureCode {
         return shards;
     }
 
-    /** Returns the data of any two shards, which are given by their indexes. */
+    /** Restores the data from any two shards, keyed by shard index. */
     static byte[] decode(final Map<Integer, byte[]> shards) {
         final byte[][] halves = {shard(shards, 0), shard(shards, 1)};
         final byte[] data = new byte[2 * halves[0].length];

@@ -1,10 +1,13 @@
 package io.stowage.examples.blockstore;
 
-/** What both programs do with errors. One that is out of memory ends: it may have lost any thread, and would only seem alive. */
+/**
+ * Error handling for the volume service and the storage daemon. A process that runs out of memory halts, because it may
+ * have lost any thread and would only appear to be alive.
+ */
 final class Errors {
     private Errors() {}
 
-    /** From now on, a thread that runs out of memory ends the process. */
+    /** Installs a handler that prints uncaught exceptions, and halts the process if a thread runs out of memory. */
     static void watchThreads() {
         Thread.setDefaultUncaughtExceptionHandler((_, error) -> {
             endIfOutOfMemory(error);
@@ -12,13 +15,16 @@ final class Errors {
         });
     }
 
-    /** For what is tried again. */
+    /** Prints the error of an operation that will be retried. Halts instead if memory ran out. */
     static void tell(final Throwable error) {
         endIfOutOfMemory(error);
         System.err.println(error.getMessage());
     }
 
-    /** Futures catch it too, and hand it on as a cause. */
+    /**
+     * Halts the process if the error or any of its causes is an {@link OutOfMemoryError}. Causes matter because futures
+     * wrap the error.
+     */
     static void endIfOutOfMemory(final Throwable error) {
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (cause instanceof OutOfMemoryError) {

@@ -9,16 +9,22 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executors;
 
-/** The JDK's web server, as both programs use it. */
+/** Runs the JDK's HTTP server for the volume service and the storage daemon. */
 final class Http {
-    /** Gives the body of the answer, or the rest of one that it has begun; or throws. */
+    /**
+     * Handles a request and returns the response body, or the rest of the body if the handler has already started the
+     * response.
+     */
     interface Handler {
         byte[] answer(HttpExchange request) throws IOException, InterruptedException;
     }
 
     private Http() {}
 
-    /** A wrong request gets 400, one that the state does not allow 409, and a failure 500. */
+    /**
+     * Starts a server. It responds with 400 to an invalid request, 409 to one that the current state does not allow,
+     * and 500 after an I/O failure.
+     */
     static HttpServer serve(final String ip, final int port, final Handler handler) throws IOException {
         System.setProperty("sun.net.httpserver.nodelay", "true");
         final HttpServer server = HttpServer.create(new InetSocketAddress(ip, port), 0);

@@ -7,7 +7,7 @@ import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
 import java.util.stream.Stream;
 
-/** The extent kinds of this store, by the names that they have in the {@link Table}. */
+/** The extent kinds of this store. The {@link Table} stores them by name. */
 enum Layout {
     THIN(replicas(Tier.CAPACITY, Provision.THIN, Priority.NORMAL)),
     THICK(replicas(Tier.CAPACITY, Provision.THICK, Priority.NORMAL)),
@@ -16,7 +16,7 @@ enum Layout {
     CODED(ExtentKind.erasureCode(
             SpaceClass.of(Tier.CAPACITY, Provision.THIN, Priority.NORMAL), Volume.EXTENT_BYTES / 2, 2, 1));
 
-    @SuppressWarnings("ImmutableEnumChecker") // A record of numbers.
+    @SuppressWarnings("ImmutableEnumChecker") // ExtentKind is an immutable record.
     final ExtentKind kind;
 
     Layout(final ExtentKind kind) {

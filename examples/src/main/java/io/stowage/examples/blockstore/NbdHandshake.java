@@ -28,7 +28,7 @@ final class NbdHandshake {
     private static final int EXPORT_PADDING_BYTES = 124;
     private static final int MAX_OPTION_BYTES = 1 << 20;
 
-    /** Has flags, and takes several connections. No flush: each write is on the disks when it is answered. */
+    /** NBD's HAS_FLAGS and CAN_MULTI_CONN. Flush is not offered, because every write is durable before its reply. */
     private static final short EXPORT_FLAGS = 1 | 256;
 
     private final Volumes volumes;
@@ -80,7 +80,10 @@ final class NbdHandshake {
         return null;
     }
 
-    /** This option has no error reply: an unknown name closes the connection. */
+    /**
+     * Handles OPT_EXPORT_NAME. Returns null for an unknown name, which closes the connection, because this option has
+     * no error reply.
+     */
     private @Nullable Volume export(final String name) throws IOException {
         final Volume volume = volumes.all().get(name);
         if (volume != null) {
@@ -105,7 +108,10 @@ final class NbdHandshake {
         reply(OPT_LIST, REP_ACK);
     }
 
-    /** The data is a name and a list of 16-bit requests, each after its length. */
+    /**
+     * Replies to OPT_INFO or OPT_GO, and returns the named volume, or null after an error reply. The data is a name and
+     * a list of 16-bit requests, each prefixed with its length.
+     */
     private @Nullable Volume describe(final int option, final byte[] data) throws IOException {
         final ByteBuffer fields = ByteBuffer.wrap(data);
         final int restBytes = data.length - Integer.BYTES - Short.BYTES;

@@ -11,7 +11,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Arrays;
 
-/** One connection of the network block device protocol: the {@link NbdHandshake}, then simple replies. */
+/**
+ * Serves one connection of the network block device (NBD) protocol: the {@link NbdHandshake}, then reads and writes
+ * with NBD's simple replies.
+ */
 final class NbdServer {
     private static final int REQUEST_MAGIC = 0x25609513;
     private static final int REPLY_MAGIC = 0x67446698;
@@ -58,11 +61,11 @@ final class NbdServer {
                 server.out.flush();
             }
         } catch (final IOException | InterruptedException _) {
-            // The client has gone.
+            // The client disconnected.
         }
     }
 
-    /** False at the end of the connection. */
+    /** Reads and serves one request. Returns false if the connection must be closed. */
     private boolean answer(final Volume volume) throws IOException, InterruptedException {
         final int magic = in.readInt();
         final int command = in.readInt() & 0xFFFF;
@@ -90,7 +93,7 @@ final class NbdServer {
         return true;
     }
 
-    /** Extent by extent. */
+    /** Reads or writes the range one extent at a time. Returns 0 or an NBD error code. */
     private int transfer(final Volume volume, final boolean isWrite, final long offset, final byte[] data)
             throws InterruptedException {
         try {

@@ -16,7 +16,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The segments in one tier of a disk: a file each, in the folder {@code thin} or {@code thick}. It begins with the generation, and the data follows. */
+/**
+ * Stores the segments of one tier of a disk, one file per segment, in the directory {@code thin} or {@code thick}. Each
+ * file holds the generation, followed by the data.
+ */
 final class SegmentFiles {
     private static final int HEADER_BYTES = Long.BYTES;
 
@@ -29,7 +32,7 @@ final class SegmentFiles {
         this.directory = directory;
     }
 
-    /** 0 for a segment that is not there. */
+    /** Returns the segment's generation, or 0 if the segment does not exist. */
     long generation(final String name) throws IOException {
         if (!Files.exists(file(name))) {
             return 0;
@@ -39,7 +42,10 @@ final class SegmentFiles {
         }
     }
 
-    /** Fewer bytes where the file ends: the rest was never written. */
+    /**
+     * Reads a range of a segment. Returns fewer bytes if the file ends earlier, which means that the rest was never
+     * written.
+     */
     byte[] read(final String name, final int offset, final int length) throws IOException {
         if (!Files.exists(file(name))) {
             return new byte[0];
@@ -58,7 +64,10 @@ final class SegmentFiles {
         }
     }
 
-    /** Makes a segment anew, whole or not at all. A thick one takes all its bytes now; 0: it is thin. */
+    /**
+     * Creates or replaces a segment atomically, and preallocates {@code thickBytes}. A value of 0 creates a thin
+     * segment.
+     */
     void create(final String name, final int thickBytes, final int offset, final byte[] data, final long generation)
             throws IOException {
         final Path folder = Files.createDirectories(directory.resolve(thickBytes > 0 ? "thick" : "thin"));
@@ -81,7 +90,10 @@ final class SegmentFiles {
         return Stream.concat(files("thin"), files("thick")).map(File::getName).toList();
     }
 
-    /** Stowage counts thick segments by itself; what thin ones use, only the daemon knows. */
+    /**
+     * Returns the space that thin segments use, in bytes, each rounded up to whole thin blocks. Only the daemon knows
+     * this; Stowage counts thick segments itself.
+     */
     long thinBytes() {
         return files("thin")
                 .mapToLong(file -> Math.ceilDiv(file.length() - HEADER_BYTES, THIN_BLOCK_BYTES) * THIN_BLOCK_BYTES)

@@ -16,9 +16,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to read or write the segments of an extent, under the lock of {@link Volumes}.
+ * Reads and writes the segments of an extent, without retrying. Callers hold the lock of {@link Volumes}.
  *
- * <p>A write goes to all current segments, and succeeds when two have it and the table marks the third as stale.
+ * <p>A write goes to all current segments. It succeeds once at least two have it and any segment that missed it is
+ * marked stale in the table.
  */
 final class Segments {
     private static final int SEGMENTS_FOR_A_WRITE = 2;
@@ -53,9 +54,9 @@ final class Segments {
         return succeeds(answer, extent, chunk) ? Arrays.copyOf(answer.join().body(), length) : null;
     }
 
-    /** Writes to each chunk its data; false if too few respond. */
+    /** Writes to every current segment the data given for its chunk. Returns false if fewer than two writes succeed. */
     boolean write(final Extent extent, final int offset, final Function<Chunk, byte[]> data) throws IOException {
-        // By the clock, so that it goes on rising after a restart.
+        // Based on the clock, so that generations keep increasing after a restart.
         final long generation = Math.max(extent.generation() + 1, System.currentTimeMillis() * 1_000);
         final Map<Chunk, CompletableFuture<?>> writes = new HashMap<>();
         for (final Chunk chunk : chunks(extent)) {
@@ -72,7 +73,7 @@ final class Segments {
         }
         final Extent written = Objects.requireNonNull(table.extent(extent.id())).withGeneration(generation);
         if (extent.generation() == 0) {
-            // From now on a segment that is not on its disk is missing, and not just unwritten.
+            // Persist the first generation: from now on, a segment without a file is missing rather than unwritten.
             table.save(written);
         } else {
             table.raise(written);
@@ -83,7 +84,7 @@ final class Segments {
         return true;
     }
 
-    /** The chunks with current segments, responsive ones first. The others may still answer. */
+    /** Returns the chunks with current segments. Unresponsive ones come last, since they may still serve I/O. */
     List<Chunk> chunks(final Extent extent) {
         return extent.currentChunks().stream()
                 .map(keeper::chunk)

@@ -5,11 +5,14 @@ import io.stowage.client.TlsConnector;
 import io.stowage.client.TlsFiles;
 import java.nio.file.Path;
 
-/** How both programs connect to Stowage. */
+/** Configures the Stowage session of the volume service and the storage daemon. */
 final class Sessions {
     private Sessions() {}
 
-    /** The channel names a server or the members of a cluster. On a {@code tls:} channel, {@code -DtlsCa=FILE} replaces the JVM's trusted CAs. */
+    /**
+     * Returns the session settings for a channel, which names a server or the members of a cluster. On a {@code tls:}
+     * channel, {@code -DtlsCa=FILE} replaces the JVM's trusted CAs.
+     */
     static SessionContext to(final String channel, final String secretsFile) {
         final SessionContext session = new SessionContext()
                 .channel(channel)

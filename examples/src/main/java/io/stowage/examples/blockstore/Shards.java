@@ -10,7 +10,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One attempt to read or write an extent in the {@link ErasureCode}. Both need two of its three {@link Segments}. */
+/**
+ * Reads and writes extents that are encoded with the {@link ErasureCode}, without retrying. Both operations need two of
+ * the three {@link Segments}.
+ */
 final class Shards {
     private final Segments segments;
 
@@ -22,7 +25,7 @@ final class Shards {
         return extent.kind().dataShards() > 0;
     }
 
-    /** Null if too few shards respond. */
+    /** Reads and decodes a range of the extent. Returns null if too few shards respond. */
     byte @Nullable [] read(final Extent extent, final int offset, final int length) throws IOException {
         final int from = sectorStart(offset);
         final int to = sectorEnd(offset + length);
@@ -39,7 +42,10 @@ final class Shards {
         return null;
     }
 
-    /** False if too few shards respond. A write that covers part of a sector reads the rest first. */
+    /**
+     * Encodes and writes the data. Returns false if too few shards respond. A write that covers part of a sector reads
+     * the rest first.
+     */
     boolean write(final Extent extent, final int offset, final byte[] data) throws IOException {
         final int from = sectorStart(offset);
         final int length = sectorEnd(offset + data.length) - from;

@@ -16,18 +16,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One disk: a chunk to Stowage, and segments over HTTP to the volume service. It knows nothing of replicas.
+ * The storage daemon of one disk. It registers with Stowage as a chunk, and serves segments to the volume service over
+ * HTTP. It is unaware of replication.
  *
  * <pre>
- *  GET    /CHUNK/MANAGER/         a line for each segment of that extent manager: chunk, extent, generation
+ *  GET    /CHUNK/MANAGER/         lists that extent manager's segments, one per line: chunk, extent, generation
  *  GET    /CHUNK/MANAGER/EXTENT   reads; headers Offset, Length, Generation
- *  PUT    /CHUNK/MANAGER/EXTENT   writes; Offset, Generation, Next-Generation. With generation 0 it creates the segment anew, with Thick bytes
+ *  PUT    /CHUNK/MANAGER/EXTENT   writes; headers Offset, Generation, Next-Generation
+ *                                 Generation 0 creates or replaces the segment, and preallocates Thick bytes
  *  DELETE /CHUNK/MANAGER/EXTENT
  * </pre>
  *
- * A segment that is older than the Generation asked for has missed a write, and is refused with 409.
+ * A segment that is older than the requested Generation has missed a write, and the request is refused with 409.
  *
- * <p>{@code -DfastTier=SIZE} adds a PERFORMANCE tier in the subdirectory {@code fast}. The header {@code Tier: PERFORMANCE} selects it.
+ * <p>{@code -DfastTier=SIZE} adds a PERFORMANCE tier in the subdirectory {@code fast}. The header
+ * {@code Tier: PERFORMANCE} selects it.
  */
 public final class StorageDaemon implements AutoCloseable {
     private static final Pattern PATH = Pattern.compile("/(\\d+)/(\\d+)/(\\d*)");
@@ -59,7 +62,10 @@ public final class StorageDaemon implements AutoCloseable {
         System.out.println("chunk " + chunk + " serves " + directory);
     }
 
-    /** Runs until it is killed, or the server has no more use for it. */
+    /**
+     * Runs until the process is killed, the server refuses the chunk permanently, or the loss of the disk has been
+     * reported.
+     */
     public static void main(final String... args) throws InterruptedException {
         if (args.length != 7 && args.length != 8) {
             System.err.println("usage: StorageDaemon CHANNEL SECRETS DIRECTORY SIZE NODE IP PORT [RACK]");
@@ -110,7 +116,7 @@ public final class StorageDaemon implements AutoCloseable {
         if (path.group(3).isEmpty()) {
             return list(files, ofManager);
         }
-        // With the chunk's id in the name, a disk that comes back as another chunk keeps what it had.
+        // The name includes the chunk ID, so that a disk that registers again under a new ID keeps its old files.
         final String name = ofManager + chunk + "-" + path.group(3);
         final long generation = files.generation(name);
         final long wanted = header(request, "Generation");

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Volumes and extents: in memory, and in a file to which each change adds a line. A real one would keep them in a database.
+ * Stores volumes and extents in memory, and appends each change to a file as one of the following lines. A real store
+ * would use a database.
  *
  * <pre>
  *  volume ID NAME BYTES TYPE
@@ -41,7 +42,7 @@ final class Table implements ExtentTable {
     Table(final Path path) throws IOException {
         file = new RandomAccessFile(path.toFile(), "rwd");
         final String text = Files.readString(path);
-        // A line without its end was cut off by a crash, and never counted.
+        // Ignore a last line without a newline: a crash cut it off, so its change never took effect.
         length = text.lastIndexOf('\n') + 1L;
         text.substring(0, (int) length).lines().forEach(this::apply);
     }
@@ -63,8 +64,9 @@ final class Table implements ExtentTable {
     }
 
     /**
-     * In memory only: a generation that a crash sets back is still one that all current segments have. A tiered extent is saved, because the keeper never deletes
-     * segments that are newer than the table, and each conversion leaves some behind.
+     * Records an extent's new generation, normally in memory only: after a crash, all current segments still have at
+     * least the saved generation. A tiered extent is saved, because the keeper never deletes segments that are newer
+     * than the table, and each conversion leaves some behind.
      */
     void raise(final Extent written) throws IOException {
         final ExtentPolicy policy = policy(written);

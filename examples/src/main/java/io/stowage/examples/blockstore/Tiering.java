@@ -15,10 +15,13 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Moves the data when the keeper sinks or elevates an extent, or rebuilds a shard. */
 final class Tiering {
-    /** The time scale of the policies, {@code -DpolicyMs}. The keeper's default is ten minutes, which is too long to watch. */
+    /**
+     * The base interval of the tiering and locality policies ({@code -DpolicyMs}). The keeper's default of ten minutes
+     * is too long for a demo.
+     */
     private static final long POLICY_NS = TimeUnit.MILLISECONDS.toNanos(Long.getLong("policyMs", 5_000));
 
-    /** Whole segments by their indexes, and the highest of their generations. */
+    /** The contents of the source segments, keyed by index, and the highest of their generations. */
     private record Sources(Map<Integer, byte[]> segments, long generation) {}
 
     private Tiering() {}
@@ -55,7 +58,10 @@ final class Tiering {
                 });
     }
 
-    /** Moves a shard, or computes it from the other two. It gets the table's generation: after an interrupted write, only some shards have a higher one. */
+    /**
+     * Copies a shard, or computes it from the other two. The copy gets the table's generation, because after an
+     * interrupted write only some shards have a higher one.
+     */
     static CompletableFuture<Long> copyShard(final Daemons daemons, final Copy copy) {
         final Extent extent = copy.extent();
         return read(daemons, extent, copy.sources())

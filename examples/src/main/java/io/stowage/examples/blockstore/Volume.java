@@ -5,9 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A virtual disk. The id of each extent is the volume's id and the extent's place in it.
+ * A virtual disk. An extent's ID combines the volume's ID with the extent's index in the volume.
  *
- * @param id the time at which it was made, so that none is given twice.
+ * @param id the creation time in epoch milliseconds, so that no ID is reused.
  */
 record Volume(long id, String name, long bytes, VolumeType type) {
     static final int EXTENT_BYTES = 4 << 20;

@@ -11,21 +11,21 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * The extent manager of the block store. It serves volumes over NBD, and takes orders over HTTP:
+ * The extent manager of the block store. It serves volumes over NBD, and accepts management requests over HTTP:
  *
  * <pre>
  *  PUT    /NAME/10G         creates a thin volume
- *  PUT    /NAME/10G/thick   creates a thick one, and tells how far it is
+ *  PUT    /NAME/10G/thick   creates a thick volume, and streams the progress
  *  PUT    /NAME/10G/tiered  or pinned: see {@link VolumeType}
- *  PUT    /NAME/node/3      attaches it to the node with that id; 0 detaches it
+ *  PUT    /NAME/node/3      attaches the volume to the node with that ID; 0 detaches it
  *  DELETE /NAME
- *  GET    /                 lists the volumes, and what the keeper has still to do
+ *  GET    /                 lists the volumes and the keeper's pending work
  * </pre>
  */
 public final class VolumeService {
     private VolumeService() {}
 
-    /** Runs until it is killed, or the server refuses it for good. */
+    /** Runs until the process is killed or the server refuses it permanently. */
     public static void main(final String... args) throws InterruptedException {
         if (args.length != 6) {
             System.err.println("usage: VolumeService CHANNEL SECRETS ID TABLE NBD-PORT HTTP-PORT");
@@ -70,7 +70,10 @@ public final class VolumeService {
         return Http.text(volumes.describe());
     }
 
-    /** Takes long, so the answer begins now. It goes on if the client leaves: a PrintStream does not throw. */
+    /**
+     * Creates the segment files of a preallocated volume. This is slow, so progress is streamed in the response. It
+     * continues if the client disconnects, because a PrintStream does not throw.
+     */
     private static void fill(final Volumes volumes, final Volume volume, final HttpExchange request)
             throws IOException, InterruptedException {
         request.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);

@@ -2,7 +2,7 @@ package io.stowage.examples.blockstore;
 
 import io.stowage.client.keeper.ExtentPolicy;
 
-/** Where a volume keeps its extents. */
+/** Determines the tier, redundancy and time of allocation of a volume's extents. */
 enum VolumeType {
     /** Three replicas, allocated by the first write. */
     THIN,

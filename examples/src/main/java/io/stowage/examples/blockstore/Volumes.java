@@ -18,14 +18,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Creates, reads, writes and deletes volumes. One lock guards table and keeper, so one request runs at a time; whoever has to wait lets go of it. */
+/**
+ * Creates, reads, writes and deletes volumes. One lock guards the table and the keeper, so one request runs at a time.
+ * A request releases the lock while it waits to retry.
+ */
 final class Volumes implements AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(3);
 
-    /** A copy passes through this process, and takes about three times its segment: 100 MiB for all. Conversions take twice as much. */
+    /**
+     * Limits memory use. A copy passes through this process and needs about three times its segment size, so all copies
+     * need 100 MiB. Conversions need twice as much.
+     */
     private static final int MAX_COPIES = 8;
 
-    /** So much of a thick volume is asked for at once. */
+    /** The size of the batches in which a thick volume is allocated. */
     private static final long ALLOCATION_BYTES = 64L * Volume.EXTENT_BYTES;
 
     /** Placements that the keeper reserves ahead, {@code -Dprefetch}, so that a first write does not wait for the server. */
@@ -44,7 +50,7 @@ final class Volumes implements AutoCloseable {
                 .chunkListener(chunk -> chunks.add(chunk.id()))
                 .maxCopies(MAX_COPIES)
                 .prefetch(MAX_PREFETCHED, Long.MAX_VALUE)
-                // Much more often than a large store would: whoever tries this one wants to see it happen.
+                // Much shorter intervals than a large store would use, so that a demo shows results quickly.
                 .settings(new ExtentSettings().reportIntervalNs(TimeUnit.SECONDS.toNanos(2)))
                 .compareIntervalNs(TimeUnit.SECONDS.toNanos(10)));
         segments = new Segments(table, daemons, keeper);
@@ -52,7 +58,7 @@ final class Volumes implements AutoCloseable {
         table.volumes().values().forEach(this::prefetch);
     }
 
-    /** Lets the keeper work, until the server refuses it for good. */
+    /** Polls the keeper until the server refuses it permanently. */
     synchronized void run() throws IOException, InterruptedException {
         deleteExtents();
         while (!keeper.isStopped()) {
@@ -69,7 +75,7 @@ final class Volumes implements AutoCloseable {
         return new TreeMap<>(table.volumes());
     }
 
-    /** A line for each volume, then the keeper's pending work. */
+    /** Returns one line for each volume, followed by the keeper's pending work. */
     synchronized String describe() {
         final StringBuilder page = new StringBuilder();
         for (final Volume volume : table.volumes().values()) {
@@ -82,8 +88,8 @@ final class Volumes implements AutoCloseable {
     }
 
     /**
-     * A thin volume gets each extent with its first write, a thick one all now: if there is no room for all, nothing is left of it. Asked again, it completes what a
-     * crash has left half done.
+     * Creates a volume. A thin volume gets each extent with its first write. A thick one gets all extents now, and a
+     * new one is deleted again if they do not fit. Repeating the call completes a creation that a crash interrupted.
      */
     synchronized Volume create(final String name, final long bytes, final VolumeType type)
             throws IOException, InterruptedException {
@@ -111,7 +117,10 @@ final class Volumes implements AutoCloseable {
         return volume;
     }
 
-    /** Names the node that uses a volume, or 0 for none. The keeper finds it in the table's policy, and moves a replica of each extent there. */
+    /**
+     * Attaches a volume to a node, or detaches it if the node is 0. The keeper reads the node from the table's policy,
+     * and moves a replica of each extent there.
+     */
     synchronized void attach(final String name, final int node) throws IOException {
         final Volume volume = table.volumes().get(name);
         if (volume == null) {
@@ -170,7 +179,7 @@ final class Volumes implements AutoCloseable {
         }
     }
 
-    /** Writes within one extent. Throws a {@link StowageException} where there is no room for it. */
+    /** Writes within one extent. Throws a {@link StowageException} if there is no free space to allocate the extent. */
     synchronized void write(final Volume volume, final long offset, final byte[] data)
             throws IOException, InterruptedException {
         final long startNs = System.nanoTime();
@@ -190,7 +199,7 @@ final class Volumes implements AutoCloseable {
         }
     }
 
-    /** The extents from one offset to another. */
+    /** Allocates the extents from byte offset {@code from} up to {@code to} (exclusive), and waits for them. */
     private void allocate(final Volume volume, final long from, final long to, final long startNs)
             throws IOException, InterruptedException {
         requireThere(volume);
@@ -200,7 +209,7 @@ final class Volumes implements AutoCloseable {
         }
         final CompletableFuture<?> allocated = CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new));
         try {
-            // A prefetched placement is there at once. Otherwise this polls, because run() may be asleep for 10 ms,
+            // A prefetched placement completes immediately. Otherwise poll here, because run() may sleep for 10 ms
             // before the request and again before the reply.
             for (keeper.poll(); !allocated.isDone(); keeper.poll()) {
                 pause(startNs);
@@ -221,7 +230,10 @@ final class Volumes implements AutoCloseable {
         }
     }
 
-    /** Each request polls too: a stream of them could keep {@link #run} from the lock. */
+    /**
+     * Returns the extent at an offset, or null if it is not allocated. Also polls the keeper, because a stream of
+     * requests could starve {@link #run} of the lock.
+     */
     private @Nullable Extent extent(final Volume volume, final long offset) throws IOException {
         keeper.poll();
         requireThere(volume);

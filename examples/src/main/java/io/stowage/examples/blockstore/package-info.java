@@ -1,5 +1,6 @@
 /**
- * The smallest block store: volumes over NBD, in extents of three replicas. {@code examples/blockstore} starts it.
+ * A minimal block store that serves volumes over NBD, in extents of three replicas. {@code examples/blockstore} starts
+ * it.
  *
  * <pre>
  *  fio, qemu --NBD--&gt; NbdServer --&gt; Volumes --&gt; Segments --&gt; Daemons --HTTP--&gt; StorageDaemon --&gt; SegmentFiles
@@ -7,10 +8,12 @@
  *                                 Table   ExtentKeeper --------&gt; Stowage &lt;------ ChunkClient
  * </pre>
  *
- * {@link io.stowage.examples.blockstore.VolumeService} runs the left side, each {@link io.stowage.examples.blockstore.StorageDaemon} one disk. Begin with
- * {@code Volumes}. No class here repairs or cleans up: the keeper does. Its ports ask for no password, so they listen on loopback only.
+ * {@link io.stowage.examples.blockstore.VolumeService} runs the left side, and each
+ * {@link io.stowage.examples.blockstore.StorageDaemon} serves one disk. Start reading at {@code Volumes}. The keeper
+ * does all repair and cleanup. The store's ports have no authentication, so the script binds them to loopback only.
  *
- * <p>Tiered volumes add three classes, which you can skip at first: {@code Tiering}, {@code Shards} and {@code ErasureCode}.
+ * <p>Tiered volumes add three classes, which you can skip at first: {@code Tiering}, {@code Shards} and
+ * {@code ErasureCode}.
  */
 @NullMarked
 package io.stowage.examples.blockstore;

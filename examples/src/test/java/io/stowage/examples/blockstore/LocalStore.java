@@ -17,7 +17,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
-/** A server, storage daemons and the volumes in the test's process. No thread polls the keeper between requests. */
+/**
+ * Runs a server, storage daemons and the volumes in the test's process. No thread polls the keeper between requests.
+ */
 final class LocalStore implements AutoCloseable {
     final Path directory;
 
@@ -27,7 +29,7 @@ final class LocalStore implements AutoCloseable {
     private long incarnation;
     private Volumes volumes;
 
-    /** Disk N is chunk N on node N. */
+    /** Starts the store. Disk N becomes chunk N on node N. */
     LocalStore(final Path directory, final int disks, final String size) throws IOException {
         this.directory = directory;
         final Secrets secrets = Secrets.generate(new SecureRandom());

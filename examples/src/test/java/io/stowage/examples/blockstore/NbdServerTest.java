@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The baseline of the NBD protocol, with real clients and byte by byte. */
+/** Tests the baseline of the NBD protocol, with real NBD clients and with raw bytes. */
 @Timeout(120)
 class NbdServerTest {
     private static final int VOLUME_BYTES = 16 << 20;
@@ -148,7 +148,7 @@ class NbdServerTest {
             out.write(HexFormat.of().parseHex(hex));
         }
 
-        /** Returns the type of the reply. */
+        /** Sends a handshake option with hex-encoded data, and returns the reply type. */
         int ask(final int option, final String hex) throws IOException {
             send(option, hex);
             assertThat(in.readLong()).isEqualTo(0x3e889045565a9L);
@@ -158,7 +158,7 @@ class NbdServerTest {
             return type;
         }
 
-        /** Returns the error of the reply. */
+        /** Sends a command, and returns the reply's error code (0 on success). */
         int request(final int command, final long offset, final int length) throws IOException {
             out.writeInt(0x25609513);
             out.writeInt(command);

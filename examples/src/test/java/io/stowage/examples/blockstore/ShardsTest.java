@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Without a fast tier, a tiered volume is written straight into the erasure code. */
+/** Tests erasure-coded I/O. The store has no fast tier, so a tiered volume is erasure-coded from its first write. */
 @Timeout(120)
 class ShardsTest {
     private static final int BYTES = 20_000;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Lets the C compiler compare every layout and constant of this package with the system's headers. */
+/** Uses the C compiler to check this package's struct layouts and constants against the system headers. */
 final class KernelHeaderTest {
     private static final String INCLUDES = """
             #define _GNU_SOURCE
@@ -145,7 +145,7 @@ final class KernelHeaderTest {
         expected.put("BLKROTATIONAL", BlockDeviceIoctl.BLKROTATIONAL);
         expected.put("BLKGETSIZE64", BlockDeviceIoctl.BLKGETSIZE64);
         expected.put("MADV_HUGEPAGE", (long) MemoryAdvice.MADV_HUGEPAGE);
-        // The calls' own argument types.
+        // The argument types of the system calls.
         expected.put("sizeof(off_t)", (long) Long.BYTES);
         expected.put("sizeof(size_t)", (long) Long.BYTES);
         expected.put("sizeof(pid_t)", (long) Integer.BYTES);

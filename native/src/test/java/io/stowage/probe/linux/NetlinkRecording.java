@@ -5,26 +5,26 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads recorded answers of a kernel the way those of this one are read. */
+/** Parses recorded netlink and ethtool responses with the production parsers. */
 public final class NetlinkRecording {
     private NetlinkRecording() {}
 
-    /** The cards in datagrams of rtnetlink. */
+    /** Parses the network interfaces in rtnetlink datagrams. */
     public static List<NetworkLink> links(final List<byte[]> datagrams) throws IOException {
         return NetworkLink.in(messages(datagrams));
     }
 
-    /** The addresses in datagrams of rtnetlink. */
+    /** Parses the addresses in rtnetlink datagrams. */
     public static List<NetworkAddress> addresses(final List<byte[]> datagrams) throws IOException {
         return NetworkAddress.in(messages(datagrams));
     }
 
-    /** An answer to {@code ETHTOOL_GLINKSETTINGS}. */
+    /** Parses a response to {@code ETHTOOL_GLINKSETTINGS}. */
     public static EthtoolIoctl.LinkSettings linkSettings(final byte[] answer) {
         return EthtoolIoctl.LinkSettings.in(aligned(answer));
     }
 
-    /** An answer to {@code ETHTOOL_GDRVINFO}. */
+    /** Returns the driver name in a response to {@code ETHTOOL_GDRVINFO}. */
     public static String driver(final byte[] answer) {
         return EthtoolIoctl.driverIn(aligned(answer));
     }
@@ -37,7 +37,7 @@ public final class NetlinkRecording {
         return messages;
     }
 
-    // Arrays of bytes count as unaligned whatever their address.
+    // Copies into an int array, because a segment over a byte array always fails alignment checks.
     private static MemorySegment aligned(final byte[] answer) {
         final int[] words = new int[answer.length / Integer.BYTES];
         return MemorySegment.ofArray(words).copyFrom(MemorySegment.ofArray(answer));

@@ -1,4 +1,4 @@
-/** Tests of the kernel's calls and layouts. */
+/** Tests of the Linux system call bindings and struct layouts. */
 @NullMarked
 package io.stowage.probe.linux;
 

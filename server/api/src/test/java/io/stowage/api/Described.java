@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Checks requests and responses against an OpenAPI description. It is stricter than that: a field that is not described is an error. */
+/**
+ * Validates requests and responses against an OpenAPI description. Unlike standard validation, it treats an undescribed
+ * field as an error.
+ */
 final class Described {
     private static final String SCHEMA = "/content/application~1json/schema";
 
@@ -34,7 +37,7 @@ final class Described {
                         operations.put(json.get("operationId").stringValue(), new Operation(method, path, json))));
     }
 
-    /** By operation ID. */
+    /** Returns the operations, keyed by operation ID. */
     Map<String, Operation> operations() {
         return operations;
     }
@@ -43,7 +46,7 @@ final class Described {
         return Objects.requireNonNull(operations.get(id), id);
     }
 
-    /** What is wrong with the body of a POST, or the parameters of a GET. */
+    /** Returns the schema violations in the body of a POST or the parameters of a GET. */
     List<String> faultsOfRequest(final String id, final JsonNode fields) {
         final JsonNode operation = operation(id).json();
         if (operation.has("requestBody")) {
@@ -67,7 +70,7 @@ final class Described {
         return faults(response.at(SCHEMA), body);
     }
 
-    /** Returns the body, which must be as described. */
+    /** Asserts that the response has the given status and matches its schema, and returns its body. */
     JsonNode check(final String id, final int status, final Response response) {
         assertThat(response.status()).as("%s: %s", id, response.body()).isEqualTo(status);
         assertThat(faultsOfResponse(id, status, response.json()))

@@ -32,7 +32,10 @@ import java.util.stream.Collectors;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
-/** A server whose HTTPS side can be replaced while it runs: by one with other limits, or with no memory. */
+/**
+ * A standalone test server whose HTTPS listener can be replaced while it runs, to change the listener's limits or
+ * discard its sessions and cached responses.
+ */
 final class DoorServer implements AutoCloseable {
     static final int PORTS_APART = 10;
 
@@ -75,7 +78,10 @@ final class DoorServer implements AutoCloseable {
         return new HttpsDoor(host, "");
     }
 
-    /** The settings of a member in this process. Each has ten ports from the one given. */
+    /**
+     * Returns the context for an in-process cluster member. Each member uses ten ports, starting at
+     * {@code port + 10 * id}.
+     */
     static ClusterMemberContext member(
             final Path directory,
             final List<Integer> ids,
@@ -133,7 +139,10 @@ final class DoorServer implements AutoCloseable {
         return file;
     }
 
-    /** Three nodes with a chunk of 1 TiB each, which stay healthy without keepalives. */
+    /**
+     * Registers three nodes with one 1 TiB chunk each, and raises the timeouts so that they stay healthy without
+     * keepalives.
+     */
     static void fill(final RawHttps door, final String operator, final String agent) {
         for (final String key : new String[] {"RECOVER_DELAY_MS", "CHUNK_SESSION_TIMEOUT_MS"}) {
             final String line = "{\"command\":\"setConfig\",\"key\":\"" + key + "\",\"value\":3600000}";
@@ -166,12 +175,15 @@ final class DoorServer implements AutoCloseable {
         return Objects.requireNonNull(host);
     }
 
-    /** The server's end of the connection that came last. */
+    /** Returns the server's end of the most recently accepted connection. */
     Channel newest() {
         return Objects.requireNonNull(newest);
     }
 
-    /** For new connections. The sessions and kept answers of the side before are gone. */
+    /**
+     * Replaces the HTTPS listener for new connections, discarding the previous listener's sessions and cached
+     * responses.
+     */
     void replace(final Function<DoorHost, HttpsSide> next) {
         Objects.requireNonNull(side).close();
         side = next.apply(host());
@@ -183,7 +195,7 @@ final class DoorServer implements AutoCloseable {
         isUsual = true;
     }
 
-    /** The usual side again; one that is there keeps its sessions. */
+    /** Reinstalls the default listener. If it is already installed, it keeps its sessions. */
     void restore() {
         if (!isUsual) {
             reset();
@@ -196,7 +208,7 @@ final class DoorServer implements AutoCloseable {
         return new HttpsSide() {
             @Override
             public void accept(final Channel channel, final Caller caller) {
-                // So that an answer of modest length waits for a caller that does not read.
+                // With a small send buffer, even a modest response blocks when the client does not read.
                 channel.config().setOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES);
                 newest = channel;
                 Objects.requireNonNull(side).accept(channel, caller);

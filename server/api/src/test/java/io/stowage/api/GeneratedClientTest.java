@@ -22,13 +22,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The TypeScript example, with the types that openapi-typescript generates from what a server serves. */
+/**
+ * Builds and runs the TypeScript example with the types that openapi-typescript generates from a running server's
+ * OpenAPI description.
+ */
 @Tag("slow")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class GeneratedClientTest {
     private static final Path EXAMPLE = Path.of("../../examples/src/main/typescript");
 
-    /** Compiles only if the generated types reject each of these lines. */
+    /**
+     * TypeScript that is appended to the example. It compiles only if the generated types reject each of its
+     * statements.
+     */
     private static final String MISTAKES = """
             export async function mistakes() {
               // @ts-expect-error

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** JSON over HTTPS at three members in this process. */
+/** Tests JSON over HTTPS against three in-process cluster members. */
 @Tag("long")
 @Timeout(600)
 class HttpsClusterTest {
@@ -65,14 +65,14 @@ class HttpsClusterTest {
             assertThat(door.post(FREE, manager, "Idempotency-Key: k").verdict()).isEqualTo("200 OK");
         }
 
-        // when: the examples ask a follower
+        // when: the examples send their requests to a follower
         final PageExamples examples = new PageExamples(
                 members.get((first.memberId() + 1) % IDS.size()).tlsPort(),
                 authority.ca(),
                 DoorServer.write(directory.resolve("secrets"), secrets.only(Role.EXTENT_MANAGER)));
         assertThat(examples.withCurl()).hasSize(7).allMatch(line -> line.startsWith("{\"result\":\"OK\""));
 
-        // when: the leader ends, and the give-back is repeated at the next
+        // when: the leader stops, and the release is retried at the new leader
         members.remove(first);
         first.close();
         try (RawHttps door = new RawHttps(tls, awaitLeader().tlsPort())) {

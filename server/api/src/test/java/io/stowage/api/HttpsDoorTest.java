@@ -52,7 +52,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** JSON over HTTPS at one server with three chunks. Each test has extent managers of its own. */
+/** Tests JSON over HTTPS against one shared server with three chunks. Each test uses its own extent manager IDs. */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HttpsDoorTest {
@@ -497,7 +497,7 @@ class HttpsDoorTest {
     void shouldPassNoCommandToAnotherLeader() {
         final ElectedAgain leadership = electable(43);
 
-        // The session ends at the standalone server, which is not member 1.
+        // The session connects to the standalone server, which is not member 1.
         leadership.ownMember = 1;
         assertThat(connect().post(reserve(43, 1, 1), manager).status()).isEqualTo(503);
 
@@ -519,7 +519,7 @@ class HttpsDoorTest {
         return leadership;
     }
 
-    /** Leads whenever it is asked. */
+    /** A stub that always claims to be the leader, and can simulate being re-elected. */
     private static final class ElectedAgain implements DoorHost.Leadership {
         volatile int ownMember = -1;
         private volatile long electedNs = System.nanoTime();
@@ -561,7 +561,7 @@ class HttpsDoorTest {
         final RawHttps door = connect();
         door.post(connectEm(13, 1), manager);
 
-        // when: cut in the middle of the request, then before its answer
+        // when: the connection closes in the middle of the request, and a second one before the response is read
         connect()
                 .send(head("POST /v1", manager, key, "Content-Length: " + (line.length() + 1)) + line)
                 .close();
@@ -618,7 +618,7 @@ class HttpsDoorTest {
         }
         assertThat(pendingExtents(16)).isEqualTo(4);
 
-        // Without a key they are two, though each is the first of its session.
+        // Without an idempotency key both releases count, although each is the first request of its session.
         for (int i = 0; i < 2; i++) {
             server.reset();
             connect().post(free, manager);
@@ -673,7 +673,7 @@ class HttpsDoorTest {
 
         assertThat(door.post(STATUS, manager).status()).isEqualTo(200);
 
-        // A report ends with its session.
+        // An unfinished report is discarded when its session closes.
         assertThat(door.post(unfinished, manager).verdict()).isEqualTo("409 LEDGER_MISMATCH");
         assertThat(door.post(reserve(18, 1, 1), manager).status()).isEqualTo(200);
     }
@@ -750,7 +750,7 @@ class HttpsDoorTest {
         eventually(door -> door.post(STATUS, manager).status() == 200 && door.endsInSilence());
         eventually(door -> {
             final String many = reserve(20, 1, 10_000).replace("\"replicas\"", "\"segmentBytes\":1048576,\"replicas\"");
-            // After a first answer this connection is the server's newest.
+            // Wait for one response, so that the server has accepted this connection as its newest.
             door.post(STATUS, manager);
             door.sendPost(many.getBytes(UTF_8), manager);
             await(() -> !server.newest().isOpen());
@@ -805,7 +805,10 @@ class HttpsDoorTest {
                 host -> new HttpsDoor(host, "", DoorServer.limits(requests, listingBytes, sessions, idle, patience)));
     }
 
-    /** With so little patience the door may cut off a caller that is only on a slow machine: that one tries again. */
+    /**
+     * Retries the step on a new connection until it succeeds. On a slow machine, the short timeout may disconnect even
+     * a well-behaved client.
+     */
     private void eventually(final Predicate<RawHttps> step) {
         await(() -> {
             try (RawHttps door = new RawHttps(tls, server.port())) {
@@ -816,7 +819,7 @@ class HttpsDoorTest {
         });
     }
 
-    /** Announces a body, and sends none. */
+    /** Sends headers that announce a body of {@code length} bytes, but no body, and asserts the response's status. */
     private RawHttps begin(final String secret, final int length, final int status) {
         final RawHttps door = connect().send(head("POST /v1", secret, CONTINUE, "Content-Length: " + length));
         assertThat(door.read().status()).isEqualTo(status);
@@ -844,7 +847,7 @@ class HttpsDoorTest {
         }
     }
 
-    /** Of three replicas. */
+    /** Returns the extent manager's reserved space as a number of three-replica extents, rounded up. */
     private long pendingExtents(final int em) {
         return Math.ceilDiv(row(em).get("pendingBytes").longValue(), 3 * EXTENT_BYTES);
     }

@@ -37,11 +37,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import uk.co.real_logic.sbe.ir.Signal;
 
-/** The routes of single commands, their errors, the filter of chunks and the event feed, at a standalone server. */
+/**
+ * Tests the per-command HTTPS routes, their errors, the chunk filter and the event feed against a standalone server.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
 class HttpsOperationsTest {
-    /** On node 4, without keepalives. They take more than one page of a listing. */
+    /** The number of chunks on node 4, enough for more than one page of a listing. They send no keepalives. */
     private static final int MANY_CHUNKS = 500;
 
     private static final Duration LONG = Duration.ofMinutes(5);
@@ -77,7 +79,7 @@ class HttpsOperationsTest {
         CloseHelper.close(server);
     }
 
-    /** ROW stands for the usual fields, and OK for a whole valid row. */
+    /** In the table, ROW is a placeholder for the tier and provision fields, and OK for a complete valid row. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             reportSpace | 'rows':[OK,{ROW,'chunk':2,'bytes':'1'}] | 400 | rows[1].bytes
@@ -109,7 +111,7 @@ class HttpsOperationsTest {
 
     @Test
     void shouldRefuseANumberThatDoesNotFitItsField() {
-        // 65,596 is 60 in 16 bits.
+        // 65,596 truncated to 16 bits would be 60, a valid offset.
         assertThat(post("rebalanceWindow", "{'startMinute':0,'endMinute':0,'offsetMinutes':65596}", operator)
                         .complaint())
                 .startsWith("400 field 'offsetMinutes' must be a whole number from -32767 to 32767");
@@ -283,7 +285,10 @@ class HttpsOperationsTest {
         }
     }
 
-    /** A command is answered just before its events are visible. A query is answered after that. */
+    /**
+     * Returns an event cursor for the current position. It uses a query, because a command's reply may arrive just
+     * before the command's events are visible, whereas the next query's reply cannot.
+     */
     private String cursor() {
         return "after=" + get("/v1/status", operator).json().get("position");
     }

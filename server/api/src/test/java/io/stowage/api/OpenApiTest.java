@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The OpenAPI description, against a validator and against a cluster of one member. */
+/** Checks the OpenAPI description with a standard validator, and against the real replies of a one-member cluster. */
 @Timeout(600)
 class OpenApiTest {
     private static final Path OPERATIONS = Path.of("src/test/resources/io/stowage/api/operations.txt");
@@ -159,7 +159,10 @@ class OpenApiTest {
         return described.faultsOfRequest(id, json(fields));
     }
 
-    /** As generated clients write it: a list repeats its name. */
+    /**
+     * Encodes the fields as a query string the way generated clients do: a list repeats the parameter name for each
+     * value.
+     */
     private static String query(final JsonNode fields) {
         final StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
         fields.forEachEntry((name, value) -> (value.isArray() ? value.valueStream() : Stream.of(value))

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Runs the examples of the manual's page as they stand there, with the real programs. */
+/** Runs the examples in {@code docs/coding/https.md} unchanged, with a real shell and curl. */
 record PageExamples(int port, Path ca, Path secrets) {
     private static final Path PAGE = Path.of("..", "..", "docs", "coding", "https.md");
 
-    /** All blocks of a language, as one text. */
+    /** Returns the page's code blocks in the given language, concatenated. */
     static String of(final String language) throws IOException {
         return Pattern.compile("(?s)```" + language + "\n(.*?)```")
                 .matcher(Files.readString(PAGE))
@@ -21,7 +21,7 @@ record PageExamples(int port, Path ca, Path secrets) {
                 .collect(Collectors.joining());
     }
 
-    /** The lines that they print. */
+    /** Runs the shell examples and returns the lines that they print. */
     List<String> withCurl() throws IOException {
         Subprocess.assumeInstalled("curl");
         return Subprocess.of("sh", "-ec", of("sh"))

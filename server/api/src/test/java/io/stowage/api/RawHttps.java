@@ -18,7 +18,10 @@ import javax.net.ssl.SSLContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A connection to a door on this machine that sends what it is told, byte for byte. */
+/**
+ * A minimal HTTPS client for a local listener. It sends exactly the given bytes, so that tests can send malformed or
+ * partial requests.
+ */
 final class RawHttps implements AutoCloseable {
     private static final int PATIENCE_MS = 120_000;
     private static final int RECEIVE_BUFFER_BYTES = 4_096;
@@ -31,12 +34,15 @@ final class RawHttps implements AutoCloseable {
             return JsonMapper.shared().readTree(body);
         }
 
-        /** As in {@code 409 FENCED}. */
+        /** Returns the HTTP status and the result code, such as {@code 409 FENCED}. */
         String verdict() {
             return status + " " + json().get("result").stringValue();
         }
 
-        /** As in {@code 400 the body is empty}. */
+        /**
+         * Returns the HTTP status and the error message, such as {@code 400 the body is empty}. Uses the whole body if
+         * there is no message.
+         */
         String complaint() {
             return status + " " + json().path("message").stringValue(body);
         }
@@ -55,7 +61,7 @@ final class RawHttps implements AutoCloseable {
         }
     }
 
-    /** The head of a request, up to its empty line. */
+    /** Returns the request line and headers, including the terminating empty line. */
     static String head(final String methodAndPath, final String... headers) {
         final StringBuilder head = new StringBuilder(methodAndPath + " HTTP/1.1\r\nHost: localhost\r\n");
         for (final String header : headers) {
@@ -99,7 +105,7 @@ final class RawHttps implements AutoCloseable {
         }
     }
 
-    /** Sends close_notify and FIN, and goes on reading. */
+    /** Sends close_notify and FIN, but keeps the connection open for reading. */
     RawHttps halfClose() {
         try {
             socket.shutdownOutput();
@@ -129,7 +135,7 @@ final class RawHttps implements AutoCloseable {
         }
     }
 
-    /** Waits for the door to close the connection; false if it says something instead. */
+    /** Waits for the server, and returns true if it closes the connection, or false if it sends data instead. */
     boolean endsInSilence() {
         try {
             return in.read() < 0;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Many open pages cost no more than one. */
+/** Checks that the console's overview is cached, so that many open pages cost the server no more than one. */
 class OverviewsTest {
     private static final Request REQUEST = new Request("GET", "/", "", Map.of());
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);

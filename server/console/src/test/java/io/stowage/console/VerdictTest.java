@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How findings are headed, and which of their words become commands to copy. */
+/**
+ * Tests the console's headline for the health findings, and which parts of their hints are offered as commands to copy.
+ */
 class VerdictTest {
     @Test
     void shouldCountWhatNeedsSomebody() {

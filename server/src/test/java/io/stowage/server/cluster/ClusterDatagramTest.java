@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Chunks that speak to a cluster in datagrams: to whoever leads. */
+/** Tests chunks that connect to a cluster's leader by datagrams, including across leader changes. */
 @Timeout(300)
 @Tag("slow")
 class ClusterDatagramTest {
@@ -39,7 +39,7 @@ class ClusterDatagramTest {
     void shouldServeChunksByWhoeverLeads() {
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets).startAll();
                 DatagramChunks chunks = new DatagramChunks()) {
-            // given: the level of the rules rises once all members have told of themselves
+            // given: chunks that connect once all members have reported their versions and the feature level has risen
             for (int i = 0; i < CHUNKS; i++) {
                 chunks.add(cluster.datagramChannel(), Objects.requireNonNull(secrets.of(Role.CHUNK)));
             }
@@ -61,7 +61,7 @@ class ClusterDatagramTest {
             cluster.start(leader);
             chunks.awaitAcks();
 
-            // then: all have the same entries
+            // then: all members' journals have the same entries
             cluster.await(
                     () -> cluster.member(leader).position()
                             >= cluster.awaitLeader().position(),
@@ -72,7 +72,10 @@ class ClusterDatagramTest {
         }
     }
 
-    /** Its door would number their sessions below those of the leaders since, and have them fenced once it leads again. */
+    /**
+     * The former leader would assign lower session IDs than its successors, so those chunks would be fenced if it
+     * became leader again.
+     */
     @Test
     void shouldGiveChunksNoSessionAtAMemberThatHasHandedOver() {
         final byte[] secret = Objects.requireNonNull(secrets.of(Role.CHUNK));
@@ -109,12 +112,12 @@ class ClusterDatagramTest {
     void shouldPutNoMoreIntoABatchThanItsChannelCarries() {
         try (TestCluster cluster = new TestCluster(directory, 1, secrets);
                 DatagramChunks chunks = new DatagramChunks()) {
-            // given: the least term, whose longest message is 8 KiB
+            // given: the smallest term buffer, which limits messages to 8 KiB
             final ClusterMemberContext ctx = cluster.context(0);
             ctx.media().termBufferLength(64 << 10);
             cluster.start(0, ctx);
 
-            // when: more register at once than fit into that
+            // when: more chunks register at once than fit into one message
             for (int i = 0; i < 200; i++) {
                 chunks.add(cluster.datagramChannel(), Objects.requireNonNull(secrets.of(Role.CHUNK)));
             }

@@ -44,11 +44,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One member is a whole cluster: real archive, consensus module and container, and a client on raw Aeron Cluster. */
+/**
+ * Tests a cluster member, mostly as a one-member cluster, with a real archive, consensus module and service container,
+ * and a raw Aeron Cluster client.
+ */
 @Timeout(600)
 class ClusterMemberTest {
     private static final int NODES = 20;
-    /** How the name of the first node stands in a frame, with the end of its field. */
+    /** The first node's name as encoded in a frame, with the start of its zero padding. */
     private static final String FIRST_NAME = "n1\0\0";
 
     @TempDir
@@ -216,7 +219,7 @@ class ClusterMemberTest {
                 assertRefused(em, ResultCode.NOT_AUTHORISED, Reason.NONE);
                 assertThat(em.stateHash()).isNotZero();
 
-                // when: it asks without listening
+                // when: the extent manager sends queries without reading the replies
                 final UnsafeBuffer query = em.frames.statusQuery();
                 int asked = 0;
                 while (asked < 5_000
@@ -225,7 +228,7 @@ class ClusterMemberTest {
                     asked += em.offer(query) ? 1 : 0;
                 }
 
-                // then: the answer to the chunk comes behind all of those
+                // then: the chunk's reply shows that all those queries were processed
                 chunk.send(chunk.frames.statusQuery());
                 assertRefused(chunk, ResultCode.NOT_AUTHORISED, Reason.NONE);
                 em.awaitUntil(em::isClosed, "who does not listen keeps its session");
@@ -365,13 +368,15 @@ class ClusterMemberTest {
         }
     }
 
-    /** As a loss of power may leave it, for a member's journal is never forced: the cluster's log is what counts. */
+    /**
+     * A power loss can damage a member's journal, which is not synced on write. The replicated log is authoritative.
+     */
     @ParameterizedTest(name = "in a file of {0} bytes of log")
     @ValueSource(longs = {1 << 10, 4 << 20})
     void shouldBeginItsJournalAnewWhereItIsDamaged(final long cycleBytes) throws IOException {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE)) {
-            // given: the damage is found when the member starts, or only when the cluster's log is compared with older
-            // files
+            // given: damage that is found at startup or, in an older file, only when the journal is compared with the
+            // replicated log
             cluster.start(0, withCycles(cluster, cycleBytes));
             registerNodes(cluster);
             cluster.stop(0);
@@ -429,7 +434,10 @@ class ClusterMemberTest {
         }
     }
 
-    /** As after a stand-still: the service's client of Aeron ends by itself, and waits for the service to end. */
+    /**
+     * Simulates the aftermath of a long stall: the service's Aeron client closes itself and waits for the service to
+     * stop, which must not deadlock.
+     */
     @Test
     void shouldEndWithoutWaitingForItselfWhereTheMediaDriverGivesItsServiceUp() {
         final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
@@ -456,7 +464,10 @@ class ClusterMemberTest {
         }
     }
 
-    /** Whether the counter with the client's signs of life was there, and is no longer to be found, as when the driver has timed it out. */
+    /**
+     * Hides the heartbeat counter of the service's Aeron client, as if the driver had timed the client out. Returns
+     * whether the counter was found.
+     */
     private static boolean dropHeartbeatOfService(final CountersReader counters) {
         final boolean[] isDropped = {false};
         counters.forEach((id, type, key, label) -> {
@@ -520,7 +531,7 @@ class ClusterMemberTest {
         }
     }
 
-    /** Nodes that are known already are registered again, which changes nothing. */
+    /** Registers the test nodes and returns the state hash. Registering a node again changes nothing. */
     private static long registerNodes(final TestCluster cluster) {
         try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
             for (int i = 1; i <= NODES; i++) {

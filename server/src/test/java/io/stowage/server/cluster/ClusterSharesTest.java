@@ -26,12 +26,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever is many leaves sessions of the cluster for the others. */
+/** Tests that neither one role's clients nor stalled connects can use up a cluster's sessions. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ClusterSharesTest {
     private static final int MAX_SESSIONS = 16;
 
-    /** More than all sessions, and than the handshakes that a server which stands alone keeps. */
+    /** More than the session limit, and more than a standalone server's limit on unfinished handshakes. */
     private static final int HANGING = 1_100;
 
     @TempDir
@@ -46,7 +46,7 @@ class ClusterSharesTest {
             cluster.start(0, ctx);
             cluster.awaitLeader();
 
-            // when: one more chunk than may be, beside two roles that have a part of their own
+            // when: one more chunk connects than the chunks' quota allows; two other roles have reserved sessions
             for (int id = 1; id <= MAX_SESSIONS + 1; id++) {
                 clients.add(cluster.client(Role.CHUNK).connect(TestCluster.CLUSTER, Role.CHUNK, id));
             }
@@ -66,7 +66,7 @@ class ClusterSharesTest {
     void shouldLetOperatorsInWhileConnectsHang() throws IOException {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.generate(new SecureRandom()));
                 DatagramSocket deaf = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            // given: nobody is forgotten for a long time
+            // given: handshakes do not time out during the test
             final ClusterMemberContext ctx = cluster.context(0);
             ctx.sessions().maxSessions(MAX_SESSIONS).handshakeTimeoutNs(TimeUnit.HOURS.toNanos(1));
             final ClusterMember member = cluster.start(0, ctx);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients that speak to a cluster over TLS: to whoever leads. */
+/** Tests clients that connect to a cluster over TLS, including redirects and leader changes. */
 @Timeout(300)
 class ClusterTlsTest {
     private static final int MEMBERS = 3;
@@ -51,7 +51,7 @@ class ClusterTlsTest {
         final TlsFiles trusting = new TlsFiles(authority.ca(), null, null);
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets);
                 DatagramChunks chunks = new DatagramChunks()) {
-            // given: each door on TCP at the second of its member's ports
+            // given: each member listens for TLS on its base port + 1
             final List<String> doors = new ArrayList<>();
             for (int id = 0; id < MEMBERS; id++) {
                 final ClusterMemberContext ctx = cluster.context(id);
@@ -79,7 +79,7 @@ class ClusterTlsTest {
             final ClusterMember follower = cluster.member((leader + 1) % MEMBERS);
             cluster.await(() -> redirectOf(follower, trusting).equals(leader + " " + doors.get(leader)), "no redirect");
 
-            // when: it hands over, asked through its own door
+            // when: the leader is asked, over its own TLS listener, to transfer leadership
             try (StowageClient operator = StowageClient.connect(sessions.apply(Role.OPERATOR))) {
                 assertThat(operator.leaderMember()).isEqualTo(leader);
                 final UnsafeBuffer handOver = new FrameBuilder()
@@ -92,14 +92,17 @@ class ClusterTlsTest {
             final int second = cluster.awaitLeaderOtherThan(leader).memberId();
             assertServed(chunks, ids, sessions);
 
-            // when: the next one stops
+            // when: the new leader stops
             cluster.await(() -> cluster.member(leader).leaderMember() == second, "it does not follow");
             cluster.stop(second);
             assertServed(chunks, ids, sessions);
         }
     }
 
-    /** The leader and endpoint that a follower names: none while it misses heartbeats, as on a busy machine. */
+    /**
+     * Returns the leader's member ID and endpoint from a follower's redirect. A follower names no leader while it
+     * misses heartbeats, as on a busy machine.
+     */
     private static String redirectOf(final ClusterMember follower, final TlsFiles trusting) {
         try (RawTlsClient client = new RawTlsClient(trusting.read(), follower.tlsPort())) {
             final SessionEventDecoder verdict = client.open(TestCluster.CLUSTER, Role.OPERATOR, 0, new byte[32]);

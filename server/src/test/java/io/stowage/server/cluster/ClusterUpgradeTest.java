@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The level of the rules rises once every member agrees to it, and not before. */
+/** Tests that a cluster's feature level rises only once every member agrees. */
 @Timeout(600)
 @Tag("slow")
 class ClusterUpgradeTest {
@@ -31,7 +31,7 @@ class ClusterUpgradeTest {
     @Test
     void shouldRaiseTheLevelOnceTheLastMemberAgrees() {
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, Secrets.generate(new SecureRandom()))) {
-            // given: one that holds it, as one with an older program would
+            // given: one member holds the level back, as an older version would
             for (int id = 0; id < MEMBERS; id++) {
                 cluster.start(id, cluster.context(id).upgradePolicy(id == 1 ? UpgradePolicy.HOLD : UpgradePolicy.AUTO));
             }

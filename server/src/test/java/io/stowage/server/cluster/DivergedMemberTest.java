@@ -23,14 +23,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One of three members has another state than the others: it finds out and stops, the others go on. */
+/**
+ * Tests that a member whose state or limits differ from the majority's detects this and stops, while the other two
+ * continue.
+ */
 @Timeout(600)
 @Tag("slow")
 class DivergedMemberTest {
     private static final int MEMBERS = 3;
     private static final int DIVERGED = 2;
     private static final int NODES = 40;
-    /** A name as DNS gives it, which Stowage takes for no address: it knows only "localhost" without asking. */
+    /** A loopback host name that needs a lookup. Stowage recognises only the exact spelling "localhost" without one. */
     private static final String NAME = "LocalHost";
 
     @TempDir
@@ -56,7 +59,7 @@ class DivergedMemberTest {
             }
         }
 
-        // when: one of them comes back with another history
+        // when: one member restarts from an altered snapshot
         DoctoredSnapshot.in(directory.resolve(Integer.toString(DIVERGED)));
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets, NAME).startAll()) {
             final ClusterMember diverged = cluster.member(DIVERGED);
@@ -104,7 +107,7 @@ class DivergedMemberTest {
             }
         }
 
-        // when: its own journal would tell, so it has none
+        // when: the member's snapshot is altered; its journal is disabled, because it would reveal the difference first
         DoctoredSnapshot.shorten(directory.resolve(Integer.toString(DIVERGED)));
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets)) {
             for (int id = 0; id < MEMBERS; id++) {
@@ -123,7 +126,7 @@ class DivergedMemberTest {
         }
     }
 
-    /** Also where it leads, and opens the sessions of all. */
+    /** This must also hold if the differing member is the leader, which opens the other members' sessions. */
     @Test
     void shouldStopTheMemberWhoseLimitsAreNotThoseOfTheMajority() {
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets)) {
@@ -142,7 +145,7 @@ class DivergedMemberTest {
             assertThat(cluster.member(0).isRunning()).isTrue();
             assertThat(cluster.member(1).isRunning()).isTrue();
 
-            // Corrected, it comes back: it is no member with a wrong state.
+            // With corrected limits the member rejoins, because its state was never wrong.
             cluster.stop(DIVERGED);
             cluster.start(DIVERGED, atElectionsOnly(cluster, DIVERGED));
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
@@ -152,7 +155,10 @@ class DivergedMemberTest {
         }
     }
 
-    /** It was stopped for limits that are right now: what was said of them before counts no more. */
+    /**
+     * Once all members have the limits for which one was stopped, their earlier reports of the old limits must be
+     * ignored.
+     */
     @Test
     void shouldTakeTheMemberBackOnceAllHaveItsLimits() {
         final Limits limits = Limits.defaults();
@@ -190,7 +196,7 @@ class DivergedMemberTest {
         }
     }
 
-    /** States are compared when a member begins to lead, whatever the interval. */
+    /** Returns settings without periodic state comparisons. States are still compared after each election. */
     private static ClusterMemberContext atElectionsOnly(final TestCluster cluster, final int id) {
         return cluster.context(id).hashIntervalBytes(0);
     }
@@ -238,7 +244,7 @@ class DivergedMemberTest {
                 .level();
     }
 
-    /** Wraps around before limits.chunks is reached. */
+    /** Registers the next chunk. The addresses repeat before {@code limits.chunks} is reached. */
     private void registerChunk(final RawClusterClient client) {
         final int number = registered++ % 10_000;
         assertThat(client.insist(() -> client.frames.registerChunk("10.0.0." + (1 + number % 250), 1_000 + number)))

@@ -12,7 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ElectionContextTest {
-    /** Each row is valid in release 0.3, whose defaults are 2000, 200 and 1000 ms. */
+    /**
+     * The configured values of each row are valid in release 0.3, whose defaults for the three times are 2000, 200 and
+     * 1000 ms.
+     */
     @ParameterizedTest
     @CsvSource({
         "     ,     ,     ,  1000,  100,  100",

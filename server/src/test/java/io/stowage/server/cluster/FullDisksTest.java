@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three members with the default retention on small disks of equal size. Skipped without the right to mount. */
+/**
+ * Tests cluster members with the default retention on small disks that fill up. Skipped without permission to mount.
+ */
 @Timeout(1_800)
 @Tag("slow")
 class FullDisksTest {
@@ -75,7 +77,7 @@ class FullDisksTest {
         }
     }
 
-    /** With the default file sizes and thresholds too, and as fast as the members reply. */
+    /** Also uses the default file sizes and thresholds, and writes as fast as the members reply. */
     @Test
     @Tag("long")
     void shouldKeepUpWithAllDefaults() throws IOException {
@@ -234,7 +236,10 @@ class FullDisksTest {
         return IntStream.range(0, MEMBERS).allMatch(id -> cluster.member(id).position() >= position);
     }
 
-    /** A fast machine would fill these tiny disks between two checks, so the load waits while one is almost full. */
+    /**
+     * Grows the log by {@code bytes}, pausing while a disk is almost full. Otherwise a fast machine would fill these
+     * tiny disks between two free-space checks.
+     */
     private void writePaced(final TestCluster cluster, final RawClusterClient client, final long bytes) {
         for (long written = 0; written < bytes; written += 1 << 20) {
             client.awaitUntil(
@@ -244,7 +249,10 @@ class FullDisksTest {
         }
     }
 
-    /** The engine rejects these commands, but only after they are in the log and the journal. */
+    /**
+     * Grows the log by {@code bytes} with large commands, which the engine rejects only after they are in the log and
+     * the journal.
+     */
     private static void write(final TestCluster cluster, final RawClusterClient client, final long bytes) {
         final Supplier<UnsafeBuffer> command = () -> client.frames.bare(
                 RegisterNodeDecoder.TEMPLATE_ID, MessageHeaderDecoder.SCHEMA_ID, COMMAND_BYTES, COMMAND_BYTES + 64);

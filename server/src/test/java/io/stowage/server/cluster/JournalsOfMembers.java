@@ -12,23 +12,26 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** What members that were stopped have in their journals. */
+/** Replays and compares the journals of stopped members. */
 final class JournalsOfMembers {
     private final Path directory;
     private final List<ServerSummary> summaries;
 
     /**
-     * Of all members.
+     * Creates a comparison of all members.
      *
-     * @param directory below which each has its own.
-     * @param summaries where each stood when it stopped, in the order of their numbers.
+     * @param directory the parent of the members' data directories.
+     * @param summaries each member's state when it stopped, in order of member ID.
      */
     JournalsOfMembers(final Path directory, final List<ServerSummary> summaries) {
         this.directory = directory;
         this.summaries = summaries;
     }
 
-    /** Members stop one after the other: the shorter journals are the beginning of the longest. */
+    /**
+     * Asserts that the journals have the same entries and state up to the end of the shortest, which must exceed
+     * {@code fewestEntries}. Their lengths differ because members stop one after another.
+     */
     void assertTheSame(final int fewestEntries) {
         final List<List<String>> journals = new ArrayList<>();
         for (int id = 0; id < summaries.size(); id++) {
@@ -45,7 +48,7 @@ final class JournalsOfMembers {
                 summaries.stream().mapToLong(ServerSummary::position).min().orElseThrow());
     }
 
-    /** How many nodes a member's journal leads to. */
+    /** Replays a member's journal and returns the number of nodes. */
     int nodes(final int id) {
         final int[] nodes = new int[1];
         try (Engine engine = new Engine(Limits.small())) {

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three members in one process, and a client that never stops: the leader lets another one lead, and comes back as its follower. */
+/**
+ * Tests leadership transfer among three members in one process, under client load. The former leader must rejoin as a
+ * follower, and no command may be lost.
+ */
 @Timeout(600)
 @Tag("slow")
 class LeaderHandOverTest {
@@ -46,7 +49,7 @@ class LeaderHandOverTest {
                 assertThat(answer(operator)).isEqualTo(ResultCode.OK);
                 final int second = registerNodesUntilAnotherLeads(cluster, load, first);
 
-                // when: the one that came back is elected again, or the third
+                // when: leadership is transferred again, to the first leader or the third member
                 awaitFollower(cluster, first);
                 operator.awaitUntil(() -> operator.leaderChanges > 0, "the session was not carried to the next leader");
                 operator.send(operator.frames.handOver(second));
@@ -82,7 +85,7 @@ class LeaderHandOverTest {
                 operator.send(operator.frames.handOver(first));
                 putIntoMaintenance(load, first + 1);
 
-                // then: BUSY where the maintenance came first
+                // then: the transfer is refused, with BUSY if the maintenance command arrived first
                 assertThat(answer(operator)).isIn(ResultCode.CONFLICT, ResultCode.BUSY);
                 registerNodes(load, NODES);
                 assertThat(cluster.awaitLeader().memberId()).isEqualTo(first);
@@ -106,14 +109,15 @@ class LeaderHandOverTest {
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets).startAll()) {
             final int first = cluster.awaitLeader().memberId();
             try (RawClusterClient operator = cluster.client().open(TestCluster.CLUSTER)) {
-                // given: the nodes on which the members stand, and others
+                // given: the nodes that host the members, and other nodes
                 for (int member = 0; member < MEMBERS; member++) {
                     final String name = "m" + member;
                     registerNode(operator, name);
                 }
                 registerNodes(operator, NODES);
 
-                // when: a member's node has the id after its number, for they were registered first
+                // when: the leader's node enters maintenance; member N is on node N + 1, because those were registered
+                // first
                 putIntoMaintenance(operator, first + 1);
 
                 // then
@@ -121,7 +125,7 @@ class LeaderHandOverTest {
                 registerNodes(operator, NODES);
                 awaitFollower(cluster, first);
 
-                // when: the others' nodes follow, so that each leader wants to be rid of it once
+                // when: the other members' nodes enter maintenance too, so that every leader tries one transfer
                 for (int member = 0; member < MEMBERS; member++) {
                     if (member != first && member != second) {
                         putIntoMaintenance(operator, member + 1);
@@ -129,7 +133,7 @@ class LeaderHandOverTest {
                 }
                 putIntoMaintenance(operator, second + 1);
 
-                // then: somebody leads on
+                // then: the cluster still has a leader
                 cluster.await(() -> !cluster.member(second).isLeader(), "member " + second + " goes on leading");
                 registerNodes(operator, NODES);
             }

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With {@code journal.sync = process}, nothing else flushes the snapshot that replaces the deleted log. */
+/**
+ * Tests that a member flushes its archive when it deletes old log. With {@code journal.sync = process}, nothing else
+ * flushes the snapshot that replaces that log.
+ */
 @Timeout(300)
 @Tag("slow")
 class LogFlushTest {

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members whose logs lack entries that they acknowledged. The fault suite does the same with real power cuts. */
+/**
+ * Tests the recovery of members whose logs lack entries that they acknowledged. The fault suite covers the same cases
+ * by cutting the power of file systems.
+ */
 @Tag("slow")
 @Timeout(600)
 class LostEntriesTest {

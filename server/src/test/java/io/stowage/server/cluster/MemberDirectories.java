@@ -15,7 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Does to the data directories of a {@link TestCluster} what machines do, and checks which commands survive. */
+/**
+ * Simulates data loss in the data directories of a {@link TestCluster}, and creates and lists pools to check which
+ * commands survive.
+ */
 final class MemberDirectories {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
@@ -33,7 +36,7 @@ final class MemberDirectories {
         }
     }
 
-    /** Waits until these members have applied all that the leader has now. */
+    /** Waits until the given members have reached the leader's current position. */
     static void awaitCaughtUp(final TestCluster cluster, final int... members) {
         final long position = cluster.awaitLeader().position();
         for (final int id : members) {
@@ -55,7 +58,7 @@ final class MemberDirectories {
                 "the snapshot does not end");
     }
 
-    /** Starts a member that must stop by itself, and returns its reason. */
+    /** Starts a member that is expected to fail, and returns its failure message. */
     static String failureOf(final TestCluster cluster, final ClusterMemberContext ctx) {
         try (ClusterMember member = ClusterMember.launch(ctx)) {
             cluster.await(() -> member.failure() != null, "the member keeps running");
@@ -63,7 +66,10 @@ final class MemberDirectories {
         }
     }
 
-    /** What a power cut leaves if nothing was flushed since a log position: the catalog and {@code recording.log} are current. */
+    /**
+     * Simulates a power loss with nothing flushed since a log position. Zeroes the log from there and all other
+     * recordings, but leaves the catalog and {@code recording.log} current.
+     */
     static void loseSince(final Path member, final long position) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(member.resolve("archive"), "*.rec")) {
             for (final Path file : files) {

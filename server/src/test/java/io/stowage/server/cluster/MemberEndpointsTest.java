@@ -38,7 +38,7 @@ class MemberEndpointsTest {
     @CsvSource({
         "'0=host0:5710,1=host1:6000', 'datagram:host0:5715,host1:6005'",
         "'0=localhost:5710,1=localhost:5716', 'datagram:localhost:5715,localhost:5721'",
-        // The port behind the first one's belongs to the second one.
+        // Member 0's datagram port would be member 1's base port.
         "'0=localhost:5710,1=localhost:5715', ''",
         "0=host0:65531, ''"
     })

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member that has lost a vital part stops, names the part, and is not ready. */
+/** Tests that a member stops, names the cause and fails its readiness check when an essential component fails. */
 @Timeout(300)
 @Tag("slow")
 class MemberExitTest {
@@ -42,7 +42,7 @@ class MemberExitTest {
                     .orElseThrow()
                     .interrupt();
 
-            // Its neighbours may notice first, so the message can name any thread.
+            // Another component may notice first, so the message can name any thread.
             assertStops(member, "thread");
         }
     }

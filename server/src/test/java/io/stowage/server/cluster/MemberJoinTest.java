@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members that start with an empty, outdated or foreign data directory. */
+/** Tests members that start with a data directory that is empty, outdated or from another cluster. */
 @Tag("slow")
 @Timeout(600)
 class MemberJoinTest {
@@ -116,7 +116,7 @@ class MemberJoinTest {
             final IntFunction<ClusterMemberContext> earlier = id -> cluster.context(id)
                     .directory(directory.resolve("earlier-" + id))
                     .clusterId(hasSameUuid ? TestCluster.CLUSTER : new UUID(9, 9));
-            // Two runs, so that its log has a later term than the true members'.
+            // Two runs, so that the earlier cluster's log has a higher term than the current cluster's.
             for (int run = 0; run < 2; run++) {
                 IntStream.range(0, 3).forEach(id -> cluster.start(id, earlier.apply(id)));
                 createPool(cluster, "foreign-" + run);
@@ -132,7 +132,7 @@ class MemberJoinTest {
                 cluster.start(0);
                 cluster.start(1);
 
-                // It keeps sending until it is closed.
+                // The foreign member keeps sending until it is closed.
                 assertThat(pools(cluster)).containsExactly("default", "ours");
                 cluster.await(() -> foreign.failure() != null, "the foreign member keeps running");
                 assertThat(foreign.failure())
@@ -150,7 +150,10 @@ class MemberJoinTest {
         return cluster;
     }
 
-    /** A new cluster's members record its identity shortly after the first entry is committed. */
+    /**
+     * Waits until all members have stored the cluster's identity, then stops them. They store it shortly after the
+     * first entry is committed.
+     */
     private static void stopOnceIdentified(final TestCluster cluster) {
         for (int id = 0; id < 3; id++) {
             final Path file = cluster.member(id).context().directory().resolve("cluster/identity");

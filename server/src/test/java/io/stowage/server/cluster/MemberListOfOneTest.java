@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Member lists on their way through a real member: screened, applied, told, kept, and read at the next start. */
+/**
+ * Tests that a one-member cluster validates, applies, reports and stores a member list, and reads it at the next start.
+ */
 @Timeout(600)
 class MemberListOfOneTest {
     @TempDir
@@ -80,7 +82,7 @@ class MemberListOfOneTest {
     @Test
     void shouldNotStartWhereAListHasPutItElsewhere() throws IOException {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE)) {
-            // An address for documentation, which no machine has.
+            // An address reserved for documentation, which no machine has.
             MemberListFile.write(cluster.directoryOf(0), new ListedHosts(3, Map.of(0, "192.0.2.1")));
 
             assertThatThrownBy(() -> cluster.start(0))

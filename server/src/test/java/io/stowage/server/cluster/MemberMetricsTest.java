@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a member tells over HTTP. */
+/** Tests the metrics that a member's admin listener serves. */
 @Timeout(300)
 class MemberMetricsTest {
     @TempDir
@@ -66,7 +66,8 @@ class MemberMetricsTest {
                     cluster.start(0, cluster.context(0).admin(new AdminSettings("127.0.0.1", 0, "1.2.3")));
             cluster.awaitLeader();
 
-            // when: more chunks get in than the member has sessions of its own; an extent manager does not
+            // when: ten chunks connect, more than the member's internal sessions, and an extent manager uses a wrong
+            // secret
             for (int i = 0; i < 10; i++) {
                 chunks.add(cluster.datagramChannel(), Objects.requireNonNull(secrets.of(Role.CHUNK)));
             }
@@ -83,7 +84,7 @@ class MemberMetricsTest {
                     .contains("\nstowage_datagrams_overflowed_total ")
                     .contains("stowage_finding{code=\"SECRET_REFUSED\",level=\"warn\"} 1.0\n");
 
-            // when, then: it has the right secret
+            // when, then: the finding clears once the extent manager uses the right secret
             cluster.client(Role.EXTENT_MANAGER)
                     .open(TestCluster.CLUSTER, Role.EXTENT_MANAGER, 7)
                     .close();

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members in one process: the leader goes, and as many others as can be missed; the rest goes on, they come back, and all have the same to tell. */
+/**
+ * Stops the largest possible minority of an in-process cluster, including the leader. The majority must keep serving,
+ * and all journals must agree after the stopped members return.
+ */
 @Timeout(600)
 @Tag("slow")
 class MissingMembersTest {
@@ -85,7 +88,10 @@ class MissingMembersTest {
         }
     }
 
-    /** The clients are gone, ticks go on: members are compared where all have come to. */
+    /**
+     * Waits until every member has reached the leader's current position. Ticks keep advancing the log, so the members
+     * are later compared only up to a common position.
+     */
     private static void awaitTheSamePosition(final TestCluster cluster, final int size) {
         final long position = cluster.awaitLeader().position();
         for (int id = 0; id < size; id++) {

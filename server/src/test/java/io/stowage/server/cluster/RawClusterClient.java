@@ -28,11 +28,13 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A client on raw Aeron Cluster and codecs, that may do everything wrong. Single-threaded. */
+/**
+ * A test client built directly on Aeron Cluster and the codecs, so that it can violate the protocol. Not thread-safe.
+ */
 public final class RawClusterClient implements AutoCloseable, EgressListener {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(120);
     private static final long CONNECT_NS = TimeUnit.SECONDS.toNanos(60);
-    /** After which one who would connect asks all members anew who leads. */
+    /** The timeout of one connect attempt, after which the client looks for the leader again. */
     private static final long ATTEMPT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long RESEND_NS = TimeUnit.SECONDS.toNanos(3);
@@ -59,7 +61,7 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
         this.secret = secret.clone();
     }
 
-    /** Authenticates with Aeron Cluster, and says nothing yet. */
+    /** Connects and authenticates with Aeron Cluster, without opening the Stowage session. */
     RawClusterClient connect(final UUID clusterId, final Role newRole, final int newSender) {
         return connect(clusterId, newRole, newSender, CONNECT_NS);
     }
@@ -84,7 +86,9 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
         return this;
     }
 
-    /** Connects all the way, however many leaders go meanwhile. */
+    /**
+     * Connects and opens a Stowage session, retrying across leader changes. Fails the test if the session is refused.
+     */
     public RawClusterClient open(final UUID clusterId, final Role newRole, final int newSender) {
         final long deadline = System.nanoTime() + DEADLINE_NS;
         while (System.nanoTime() - deadline < 0) {
@@ -112,7 +116,7 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
         return open(clusterId, Role.OPERATOR, 0);
     }
 
-    /** Sends the connect request, and gives back the event that answers it. */
+    /** Sends Stowage's connect request, and returns the resulting session event. */
     SessionEventDecoder sayConnect(final int protocolVersion) {
         send(frames.connect(protocolVersion, 0, ""));
         return sessionEvent(await());
@@ -122,7 +126,7 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
         return cluster().clusterSessionId();
     }
 
-    /** Offers once, and does not listen. */
+    /** Offers the frame once, without polling for replies. Returns whether the publication accepted it. */
     boolean offer(final UnsafeBuffer frame) {
         return cluster().offer(frame, 0, frame.capacity()) > 0;
     }
@@ -131,18 +135,18 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
         return cluster().isClosed();
     }
 
-    /** Offers until it is taken. */
+    /** Offers the frame until the publication accepts it. */
     public void send(final UnsafeBuffer frame) {
         awaitUntil(() -> cluster().offer(frame, 0, frame.capacity()) > 0, "the frame was not taken");
     }
 
-    /** The next frame that arrives, events apart. */
+    /** Waits for the next frame that is not a pushed event, and returns it. */
     public UnsafeBuffer await() {
         awaitUntil(() -> !received.isEmpty(), "no frame arrived");
         return received.removeFirst();
     }
 
-    /** The next frame that arrives, which must be of this template. */
+    /** Waits for the next frame that is not a pushed event, asserts its template, and returns it. */
     public UnsafeBuffer await(final int templateId) {
         final UnsafeBuffer frame = await();
         if (templateOf(frame) != templateId) {
@@ -152,8 +156,8 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
     }
 
     /**
-     * Sends a command that may be repeated, until it is answered: again when nothing comes, on a new session when this one is
-     * lost.
+     * Sends an idempotent command until it gets a reply, and returns the result. Resends after a timeout, and
+     * reconnects if the session is lost.
      */
     ResultCode insist(final Supplier<UnsafeBuffer> command) {
         final long deadline = System.nanoTime() + DEADLINE_NS;
@@ -171,7 +175,7 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
         throw new AssertionError("the command was not answered");
     }
 
-    /** The state's hash at the leader. */
+    /** Returns the leader's state hash. */
     long stateHash() {
         send(frames.stateHashQuery());
         final UnsafeBuffer frame = await(StateHashReplyDecoder.TEMPLATE_ID);
@@ -236,8 +240,8 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
     }
 
     /**
-     * Sends the frame built last. Returns its answer; null where none came in time, or the session was lost, or another member leads than
-     * the one that it was sent to.
+     * Sends the most recently built frame and returns its reply. Returns null after a timeout, a lost session or a
+     * leader change.
      */
     private @Nullable UnsafeBuffer exchange(final UnsafeBuffer frame) {
         final long correlationId = frames.lastCorrelationId();
@@ -272,7 +276,7 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
         return new SessionEventDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
     }
 
-    /** Whether Aeron's header of the last frame names the term that runs. */
+    /** Returns whether the Aeron header of the last received frame carries the current leadership term. */
     boolean isAnsweredInTheRunningTerm() {
         return termOfLastFrame == cluster().leadershipTermId();
     }
@@ -284,7 +288,7 @@ public final class RawClusterClient implements AutoCloseable, EgressListener {
         return cluster;
     }
 
-    /** What the client's side of the handshake sends as credentials. */
+    /** Supplies the connect request and the challenge response for Aeron Cluster's authentication. */
     private final class Credentials implements CredentialsSupplier {
         @Override
         public byte[] encodedCredentials() {

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that wins the first election after its start closes all sessions. A cluster of one always does. */
+/**
+ * Tests that clients reconnect promptly after the leader restarts. A member that wins the first election after its
+ * start closes all sessions, and in a one-member cluster it always wins.
+ */
 @Timeout(300)
 class RestartedLeaderTest {
     @Test
@@ -27,7 +30,7 @@ class RestartedLeaderTest {
             cluster.stop(0);
             cluster.start(0);
 
-            // The first round could be of replies that were sent before the restart.
+            // The first round of acknowledgements may have been sent before the restart.
             chunks.awaitAcks();
             chunks.awaitAcks();
             assertThat(chunks.ids()).isEqualTo(ids).doesNotContain(0);

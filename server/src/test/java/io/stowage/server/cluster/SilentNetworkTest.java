@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SilentNetworkTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
-    /** Longer than members wait for a leader that says nothing. */
+    /** Longer than the members' election timeout. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(6);
 
     @TempDir

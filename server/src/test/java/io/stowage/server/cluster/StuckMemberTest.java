@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** A leader comes back, and has a new term and a snapshot to catch up with. */
+/** Tests a former leader whose service thread hangs while it catches up with a new term and a snapshot. */
 @Tag("long")
 class StuckMemberTest {
     @TempDir
@@ -61,7 +61,10 @@ class StuckMemberTest {
         }
     }
 
-    /** Holds the first thread that logs a certain line, until it is interrupted. */
+    /**
+     * A log appender that collects all lines, and blocks the first thread that logs a given line until that thread is
+     * interrupted.
+     */
     private static final class Trap extends UnsynchronizedAppenderBase<ILoggingEvent> {
         final List<String> lines = new CopyOnWriteArrayList<>();
         private final AtomicBoolean hasSprung = new AtomicBoolean();

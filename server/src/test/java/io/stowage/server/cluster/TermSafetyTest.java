@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that return with entries or votes from another term. */
+/** Tests consensus safety when a member returns with log entries or votes from another term. */
 @Tag("slow")
 @Timeout(600)
 class TermSafetyTest {
@@ -125,7 +125,7 @@ class TermSafetyTest {
         }
     }
 
-    /** The ID, start and end of each term that a member lists. */
+    /** Returns the ID, start position and end position of each term in a member's recording log. */
     private static List<List<Long>> terms(final TestCluster cluster, final int member) {
         try (RecordingLog log =
                 new RecordingLog(cluster.directoryOf(member).resolve("cluster").toFile(), false)) {

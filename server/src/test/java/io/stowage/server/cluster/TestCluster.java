@@ -22,11 +22,14 @@ import java.util.stream.IntStream;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 
-/** Members on loopback in this process, and a media driver for their clients that outlives them. */
+/**
+ * Runs cluster members in this process on loopback, with a separate media driver for clients that survives member
+ * restarts.
+ */
 public final class TestCluster implements AutoCloseable {
     public static final UUID CLUSTER = new UUID(0x5707, 0x57);
 
-    /** Some twenty commands. */
+    /** The log bytes between two state comparisons: about twenty commands. */
     static final long HASH_INTERVAL_BYTES = 8 << 10;
 
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(120);
@@ -40,12 +43,12 @@ public final class TestCluster implements AutoCloseable {
     private long tickIntervalMs = 500;
     private UpgradePolicy upgradePolicy = UpgradePolicy.AUTO;
 
-    /** On loopback. */
+    /** Prepares a cluster on {@code localhost}, without starting any member. */
     public TestCluster(final Path directory, final int size, final Secrets secrets) {
         this(directory, size, secrets, "localhost");
     }
 
-    /** On a host that leads to this machine. */
+    /** Prepares a cluster on a host name that resolves to this machine, without starting any member. */
     public TestCluster(final Path directory, final int size, final Secrets secrets, final String host) {
         this.directory = directory;
         this.secrets = secrets;
@@ -63,7 +66,7 @@ public final class TestCluster implements AutoCloseable {
                 .ipcTermBufferLength(1 << 20));
     }
 
-    /** A log in which nothing happens by itself. */
+    /** Suppresses ticks and feature level upgrades, so that the log does not grow while clients are idle. */
     TestCluster withoutTicks() {
         tickIntervalMs = TimeUnit.HOURS.toMillis(1);
         upgradePolicy = UpgradePolicy.HOLD;
@@ -103,7 +106,9 @@ public final class TestCluster implements AutoCloseable {
         return ctx;
     }
 
-    /** For tests in which a stall of the machine, or the restart of a member, must not cause an election. */
+    /**
+     * Raises the election timeout, for tests in which a machine stall or a member's restart must not cause an election.
+     */
     TestCluster withLongElectionTimeout() {
         electionSeconds = 10;
         return this;
@@ -130,7 +135,7 @@ public final class TestCluster implements AutoCloseable {
         return this;
     }
 
-    /** Stops a member, and tells where it stood. */
+    /** Stops a member, and returns its final position and state hash. */
     ServerSummary stop(final int id) {
         final ClusterMember member = member(id);
         members[id] = null;
@@ -142,7 +147,7 @@ public final class TestCluster implements AutoCloseable {
         return Objects.requireNonNull(members[id], "member " + id + " is not running");
     }
 
-    /** The member that leads, once there is one. */
+    /** Waits for a leader and returns it. */
     public ClusterMember awaitLeader() {
         final ClusterMember[] found = new ClusterMember[1];
         await(
@@ -159,7 +164,7 @@ public final class TestCluster implements AutoCloseable {
         return found[0];
     }
 
-    /** The member that leads, once it is another one. */
+    /** Waits until a member other than the given one is the leader, and returns it. */
     ClusterMember awaitLeaderOtherThan(final int memberId) {
         await(
                 () -> !member(memberId).isLeader() && awaitLeader().memberId() != memberId,
@@ -209,12 +214,12 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Settings of an SDK session over Aeron. */
+    /** Returns the settings for an SDK session with this cluster over Aeron. */
     SessionContext session() {
         return new SessionContext().channel("cluster:" + endpoints).aeronDirectoryName(driver.aeronDirectoryName());
     }
 
-    /** Where chunks speak to the members in datagrams. */
+    /** Returns the channel on which chunks connect to the members by datagrams. */
     String datagramChannel() {
         return MemberEndpoints.parse(endpoints).datagramChannel();
     }

@@ -16,12 +16,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that died starts, whatever the last entry of its log looks like: from a copy of its folder, taken while it ran. */
+/**
+ * Tests that a crashed member restarts when its last log entry crosses a page boundary, whether or not the entry is
+ * torn. A copy of the running member's directory simulates the crash.
+ */
 @Timeout(600)
 class TornLogTest {
     private static final int PAGE = 4096;
     private static final int FRAME_ALIGNMENT = 32;
-    /** The log is the first recording of a member, and its first file holds some 2,000 commands here. */
+    /** The first segment file of the log, which is a member's first recording. It holds about 2,000 commands here. */
     private static final String LOG = "archive/0-0.rec";
 
     private static final int TRIES = 1_500;
@@ -54,7 +57,7 @@ class TornLogTest {
             Arrays.fill(log, last.page(), last.end(), (byte) 0);
             Files.write(died.folder().resolve(LOG), log);
 
-            // when: its journal, which has the command, would be a history that the cluster lost
+            // when: it starts without its journal, which still has the command and would reveal it as lost
             cluster.start(0, cluster.context(0).directory(died.folder()).journal(false));
             cluster.awaitLeader();
 
@@ -68,7 +71,10 @@ class TornLogTest {
         return new TestCluster(directory, 1, Secrets.NONE).withoutTicks().startAll();
     }
 
-    /** Sends commands until the last entry of the log is of this kind, and gives back what a death would have left then. */
+    /**
+     * Sends commands until the last log entry matches, copies the directory as a crash would leave it, and stops the
+     * member.
+     */
     private Died dieBehind(final TestCluster cluster, final Predicate<Entry> isWanted) throws IOException {
         final Died died = new Died(directory.resolve("died"), runUntil(cluster, isWanted));
         cluster.stop(0);
@@ -92,7 +98,10 @@ class TornLogTest {
 
     private record Died(Path folder, long commands) {}
 
-    /** An entry as Aeron records it: its length first, and a multiple of 32 bytes in all. */
+    /**
+     * An entry in Aeron's recording, which starts with its length and is padded to a multiple of 32 bytes.
+     * {@code endsInZeros} means that it has only zeros beyond its first page.
+     */
     private record Entry(int start, int end, boolean endsInZeros) {
         static Entry lastOf(final byte[] log) {
             final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.wrap(log));
@@ -114,7 +123,7 @@ class TornLogTest {
             return page() < end;
         }
 
-        /** Where the first page begins that holds a later part of it. */
+        /** Returns the offset of the first page boundary after the entry's start. */
         int page() {
             return pageAfter(start);
         }

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A directory of one kind is not taken for another: what began with nothing there would promise the same space again. */
+/**
+ * Tests that a member and a standalone server refuse each other's data directories. Starting there with an empty state
+ * would grant the same space twice.
+ */
 @Timeout(300)
 class WrongDirectoryTest {
     @TempDir
@@ -27,7 +30,7 @@ class WrongDirectoryTest {
                     .isInstanceOf(ServerException.class)
                     .hasMessageContaining("holds the state of a standalone server")
                     .hasMessageContaining("stowage cluster adopt");
-            // Nothing was changed: the server goes on.
+            // Nothing was changed, so the server still starts.
             StandaloneServer.launch(server(cluster)).close();
         }
     }

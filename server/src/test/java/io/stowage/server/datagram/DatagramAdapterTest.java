@@ -49,7 +49,7 @@ class DatagramAdapterTest {
         }
     }
 
-    /** Has room for everything. */
+    /** A fake journal that is never full and records the template ID of each request. */
     private static final class Log implements RequestSink, JournalState {
         private final List<Integer> taken = new ArrayList<>();
 

@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What the door lets in, and what it costs to be kept out. */
+/** Tests the datagram listener's authentication, replay protection, rate limits and limits on reply size. */
 class DatagramSessionsTest {
     private static final InetSocketAddress HERE = DoorFixture.address(1);
     private static final InetSocketAddress ELSEWHERE = DoorFixture.address(2);
@@ -80,7 +80,7 @@ class DatagramSessionsTest {
 
     @Test
     void shouldOpenOneSessionForOneProof() {
-        // given: somebody has listened
+        // given: a proof that an eavesdropper could have recorded
         final byte[] request = door.connectRequest();
         door.hears(HERE, request, 0);
         final byte[] proof = door.proof(request);
@@ -90,7 +90,7 @@ class DatagramSessionsTest {
         // when
         assertThat(door.hears(HERE, proof, 2)).isFalse();
 
-        // then: the session of the chunk goes on
+        // then: the chunk's newer session is unaffected
         assertThat(door.hears(HERE, DoorFixture.sealed(newer, door.frames.keepAlive(DoorFixture.CHUNK)), 3))
                 .isTrue();
         assertThat(door.sessions.size()).isEqualTo(1);
@@ -142,11 +142,11 @@ class DatagramSessionsTest {
 
     @Test
     void shouldRefuseInNoMoreBytesThanItWasAskedIn() {
-        // A request that is shorter than any refusal gets none.
+        // A request that is shorter than the smallest refusal gets no reply.
         door.hears(HERE, DoorFixture.bytes(door.frames.connect(99 << 16, 0, "")), 0);
         assertThat(door.sent).isEmpty();
 
-        // A refusal has its words only where the proof leaves room for them.
+        // A refusal includes its detail text only if the proof datagram was at least as long.
         door.frames.as(new UUID(3, 4), Role.CHUNK, DoorFixture.CHUNK);
         final byte[] request = door.connectRequest();
         door.hears(HERE, request, 0);
@@ -188,7 +188,7 @@ class DatagramSessionsTest {
         final byte[] request = door.connectRequest();
         door.hears(HERE, request, 1);
 
-        // then: in no more words than it was asked in
+        // then: the refusal is no longer than the request
         assertThat(door.sent.getLast()).hasSizeLessThanOrEqualTo(request.length);
         assertThat(door.event().result()).isEqualTo(ResultCode.NOT_LEADER);
 

@@ -25,17 +25,20 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The sessions of a door on a socket of loopback, in the time of a test. Its answers are late or lost as the test wants, and all say yes. */
+/**
+ * A fake datagram server on a loopback socket, driven by the test's clock. It uses the real session handling, replies
+ * OK to every command, and can delay or drop its replies.
+ */
 final class DistantDoor implements AutoCloseable {
     private record Answer(long dueNs, ByteBuffer bytes, InetSocketAddress to) {}
 
     final DoorFixture door = new DoorFixture();
     long delayNs;
 
-    /** Asked for each answer, with its template. */
+    /** Decides, by template ID, whether a reply is dropped. */
     IntPredicate loses = templateId -> false;
 
-    /** That its verdicts name. */
+    /** The schema version to put into session events. */
     int schemaVersion = MessageHeaderDecoder.SCHEMA_VERSION;
 
     private final DatagramChannel channel = DatagramChannel.open();
@@ -53,7 +56,7 @@ final class DistantDoor implements AutoCloseable {
     void serve(final long nowNs) throws IOException {
         while (channel.receive(in.clear()) instanceof final InetSocketAddress from) {
             door.hears(from, Arrays.copyOf(in.array(), in.position()), nowNs);
-            // A read stops at the end of its ring.
+            // Poll twice, because a poll stops where the ring buffer wraps.
             for (int i = 0; i < 2; i++) {
                 door.link.pollRequests((kind, buffer, index, length) -> reply(buffer, index), 1);
             }
@@ -81,7 +84,7 @@ final class DistantDoor implements AutoCloseable {
 
     private ControlledMessageHandler.Action reply(final MutableDirectBuffer request, final int index) {
         final int offset = index + DatagramLink.REQUEST_OFFSET;
-        // Longer than the buffer with which a client begins.
+        // Longer than the client's initial receive buffer.
         final UnsafeBuffer reply = new UnsafeBuffer(new byte[600]);
         final MessageHeaderEncoder message = new MessageHeaderEncoder();
         final ReplyHeaderEncoder header =

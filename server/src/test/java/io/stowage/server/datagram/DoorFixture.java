@@ -26,7 +26,7 @@ import java.util.UUID;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The sessions of a door without its socket, and the words of a chunk. */
+/** Runs the datagram listener's session handling without a socket, and builds the datagrams that a chunk would send. */
 final class DoorFixture implements DatagramHost {
     static final int CHUNK = 7;
 
@@ -64,7 +64,10 @@ final class DoorFixture implements DatagramHost {
         return bytes(frames.connect(Protocol.VERSION, 0, "datagram"));
     }
 
-    /** What proves the challenge that was sent last. */
+    /**
+     * Removes the most recently sent datagram, a challenge to the given connect request, and returns the correct
+     * response.
+     */
     byte[] proof(final byte[] request) {
         final UnsafeBuffer datagram = new UnsafeBuffer(Objects.requireNonNull(sent.pollLast()));
         final ChallengeDecoder challenge =
@@ -87,7 +90,7 @@ final class DoorFixture implements DatagramHost {
         return nonce;
     }
 
-    /** Opens a session; gives the chunk's end of it. */
+    /** Opens a session, and returns the seal with which the chunk authenticates its datagrams. */
     DatagramSeal open(final InetSocketAddress from, final long nowNs) {
         final byte[] request = connectRequest();
         require(hears(from, request, nowNs));
@@ -97,7 +100,7 @@ final class DoorFixture implements DatagramHost {
         return new DatagramSeal(false, SECRET, nonce, event.sessionId(), CHUNK);
     }
 
-    /** The event that was sent last. */
+    /** Removes the most recently sent datagram, and returns it as a session event. */
     SessionEventDecoder event() {
         return new SessionEventDecoder()
                 .wrapAndApplyHeader(
@@ -111,13 +114,13 @@ final class DoorFixture implements DatagramHost {
         return datagram;
     }
 
-    /** Frames that have come as far as the server's loop since this was asked last. */
+    /** Consumes the frames that were forwarded to the server loop, and returns their number. */
     int passed() {
         return link.pollRequests(
                 (kind, buffer, index, length) -> ControlledMessageHandler.Action.CONTINUE, Integer.MAX_VALUE);
     }
 
-    /** In whose name the one frame came that has passed since this was asked last. */
+    /** Consumes one forwarded frame, and returns the chunk ID that it was attributed to, or -1 if there is none. */
     int speaker() {
         final int[] sender = {-1};
         link.pollRequests(
@@ -129,7 +132,7 @@ final class DoorFixture implements DatagramHost {
         return sender[0];
     }
 
-    /** The server's loop answers a registration in the newest session. */
+    /** Simulates the server loop's reply to a chunk registration in the newest session. */
     void answerRegistration(final ResultCode result, final int chunk) {
         final UnsafeBuffer reply = new UnsafeBuffer(
                 new byte[MessageHeaderEncoder.ENCODED_LENGTH + RegisterChunkReplyEncoder.BLOCK_LENGTH]);

@@ -7,8 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Any bytes at the door for datagrams, while a chunk has a session: nothing that is not sealed may get as far as the server's loop, open a session or end one, and nobody gets
- * more bytes back than he sent. A Jazzer target, which takes a row of datagrams, each behind its length in two bytes, little endian.
+ * A Jazzer target that sends arbitrary datagrams to the listener while a chunk has a session. No unauthenticated
+ * datagram may reach the server loop, or open or close a session, and no reply may be larger than its request. The
+ * input is a sequence of datagrams, each prefixed with its length in two little-endian bytes.
  */
 public final class FuzzedDatagrams {
     private static final InetSocketAddress CHUNK = DoorFixture.address(1);
@@ -16,7 +17,10 @@ public final class FuzzedDatagrams {
 
     private FuzzedDatagrams() {}
 
-    /** Throws where the door does, or where it lets somebody in. */
+    /**
+     * Delivers each datagram from the chunk's address and from another one. Throws if the listener throws, accepts an
+     * unauthenticated datagram, sends an oversized reply, or ends the chunk's session.
+     */
     public static void fuzzerTestOneInput(final byte[] input) {
         final DoorFixture door = new DoorFixture();
         final DatagramSeal seal = door.open(CHUNK, 0);
@@ -43,7 +47,7 @@ public final class FuzzedDatagrams {
         }
     }
 
-    /** Datagrams of the protocol, as the target takes them. */
+    /** Returns well-formed protocol datagrams in this target's input format. */
     public static List<byte[]> corpus() {
         final DoorFixture door = new DoorFixture();
         final byte[] request = door.connectRequest();

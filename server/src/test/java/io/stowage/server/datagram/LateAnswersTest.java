@@ -23,11 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A real client at the doors of a leader and a follower, where answers or polls are late, or answers are lost. Time passes as the test wants. */
+/**
+ * Tests a real chunk client against a fake leader and follower, with delayed replies, lost replies and infrequent
+ * polls. Time is simulated.
+ */
 class LateAnswersTest {
     private static final long STEP_MS = 10;
 
-    /** Until the first ack: a handshake of two, two registrations, a keepalive. */
+    /** Round trips until the first acknowledgement: two for the handshake, two registrations and a keepalive. */
     private static final int ROUND_TRIPS = 5;
 
     private final DistantDoor leader = new DistantDoor();

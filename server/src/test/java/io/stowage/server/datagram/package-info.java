@@ -1,4 +1,4 @@
-/** Tests of the door for datagrams. */
+/** Tests of the datagram listener. */
 @NullMarked
 package io.stowage.server.datagram;
 

@@ -1,4 +1,4 @@
-/** Tests of the door for TLS. */
+/** Tests of the TLS listener. */
 @NullMarked
 package io.stowage.server.door;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A media driver and its clients outlive a clock that is set. */
+/** Tests that a media driver and its client stay connected when the wall clock jumps. */
 @Timeout(60)
 @Tag("slow")
 class DriverClockTest {
@@ -56,7 +56,10 @@ class DriverClockTest {
         }
     }
 
-    /** Until the driver has gone by the new time for longer than it takes to give somebody up. */
+    /**
+     * Waits until the driver has run on the changed clock for longer than the liveness timeout, or the client has
+     * closed.
+     */
     private void awaitLife(final DriverTime time, final Aeron client) {
         final IdleStrategy idle = new SleepingMillisIdleStrategy(10);
         final long enoughMs = System.currentTimeMillis() + aheadMs.get() + 2 * LIVENESS_MS;

@@ -33,7 +33,10 @@ class SystemLimitsTest {
         assertThat(SystemLimits.read(proc)).isEqualTo(new SystemLimits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE));
     }
 
-    /** A sysctl is given to the first read of a file alone, which no copy of one shows. */
+    /**
+     * Uses the real procfs, because a sysctl file returns its value only to the first read call, which an ordinary file
+     * cannot simulate.
+     */
     @Test
     void shouldReadTheLimitsOfThisMachine() {
         assertThat(SystemLimits.read().memoryMaps()).isGreaterThan(1_000);

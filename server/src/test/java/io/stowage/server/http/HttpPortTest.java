@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What callers can take of the port, and what they cannot. Its clock moves only where a test moves it. */
+/** Tests the HTTP server's protocol handling and its limits on each client's resources, with a simulated clock. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HttpPortTest {
     private static final int LARGE_BYTES = 4 << 20;
@@ -258,7 +258,7 @@ class HttpPortTest {
         return rest(send(HERE, "GET " + path + " HTTP/1.1\r\n\r\n"));
     }
 
-    /** Asks for more than sockets hold, and reads one byte of it. */
+    /** Requests a response that is larger than the socket buffers, and reads only its first byte. */
     private Socket beginLarge(final String from) throws IOException {
         final Socket socket = send(from, "GET /large HTTP/1.1\r\n\r\n");
         assertThat(socket.getInputStream().read()).isEqualTo('H');
@@ -275,7 +275,7 @@ class HttpPortTest {
         return socket;
     }
 
-    /** A connection that was reset takes no byte. */
+    /** Returns whether the connection is still open, by writing one byte, which fails after a reset. */
     private static boolean isHeld(final Socket socket) {
         try {
             socket.getOutputStream().write(0);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A JVM of its own that appends to a journal and writes the position of each committed batch to its output. */
+/** A child JVM that appends to a journal and acknowledges each committed batch by printing its position. */
 final class AppendingProcess implements AutoCloseable {
     static final long CYCLE_BYTES = 200_000;
 
@@ -45,7 +45,7 @@ final class AppendingProcess implements AutoCloseable {
         return process.pid();
     }
 
-    /** The position of the next batch that was acknowledged; -1 once the process is gone. */
+    /** Waits for the next acknowledged batch and returns its position, or -1 once the process has exited. */
     long nextPosition() {
         try {
             while (true) {
@@ -62,13 +62,16 @@ final class AppendingProcess implements AutoCloseable {
         }
     }
 
-    /** Kills it the hard way and returns the last position that it acknowledged. */
+    /**
+     * Kills the process forcibly, and returns the last acknowledged position that can still be read; 0 if there is
+     * none.
+     */
     long kill() {
         destroy();
         return drain();
     }
 
-    /** Waits until it ends by itself and returns the last position that it acknowledged; 0 if there is none. */
+    /** Reads until the process exits, and returns the last acknowledged position; 0 if there is none. */
     long drain() {
         long last = 0;
         for (long next = nextPosition(); next >= 0; next = nextPosition()) {
@@ -77,7 +80,7 @@ final class AppendingProcess implements AutoCloseable {
         return last;
     }
 
-    /** Reads what it has acknowledged up to now and returns the last position; 0 if there is nothing new. */
+    /** Reads the acknowledgements available now, and returns the last position; 0 if there is nothing new. */
     long catchUp() throws IOException {
         long last = 0;
         while (output.ready()) {
@@ -86,7 +89,7 @@ final class AppendingProcess implements AutoCloseable {
         return last;
     }
 
-    /** Waits until it ends by itself and returns the last position but one that it acknowledged; 0 if there is none. */
+    /** Reads until the process exits, and returns the second-to-last acknowledged position; 0 if there is none. */
     long drainAllButLast() {
         long lastButOne = 0;
         long last = 0;
@@ -103,7 +106,7 @@ final class AppendingProcess implements AutoCloseable {
     }
 
     private void destroy() {
-        // The lock goes with the process, not with the signal.
+        // Wait for the exit: the directory lock is released only then, not when the signal is sent.
         process.destroyForcibly().onExit().join();
     }
 
@@ -126,7 +129,7 @@ final class AppendingProcess implements AutoCloseable {
                 long position = appender.position();
                 for (int i = 0; i < entries; i++) {
                     final int length = random.nextInt(2000);
-                    // Every byte says where it stands, so that a reader can check it without knowing the seed.
+                    // Derive the contents from the entry's position, so that a reader can check them without the seed.
                     command.setMemory(0, length, (byte) position);
                     position = appender.append(position, length, command, 0, length);
                 }

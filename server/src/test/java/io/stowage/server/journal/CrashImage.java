@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A journal as a dead process leaves it behind, which tests can damage and have again as it was. */
+/** A copy of a journal as a crashed process would leave it, which tests can repeatedly restore and damage. */
 final class CrashImage {
     static final int BLOCK_BYTES = 64 << 10;
 
@@ -26,7 +26,7 @@ final class CrashImage {
         this.image = image;
     }
 
-    /** Writes batches and takes the image while the journal is open. */
+    /** Writes random batches, and copies the journal while it is still open. */
     static CrashImage of(final Path scratch, final int batches, final long cycleBytes, final long seed) {
         return of(scratch, batches, cycleBytes, seed, SyncLevel.BATCH);
     }
@@ -57,7 +57,7 @@ final class CrashImage {
                 .minFreeBytes(0);
     }
 
-    /** Puts the image back into a directory, which is emptied first. */
+    /** Replaces the contents of a directory with this image. */
     void restore(final Path directory) {
         if (Files.exists(directory)) {
             try (Stream<Path> paths = Files.walk(directory)) {
@@ -75,13 +75,16 @@ final class CrashImage {
         return records;
     }
 
-    /** What was in the first batches alone. */
+    /** Returns the entries of the first {@code batches} batches. */
     List<JournalRecord> recordsOfBatches(final int batches) {
         final long end = batches == 0 ? 0 : batchEnds.get(batches - 1);
         return records.stream().filter(r -> r.position() <= end).toList();
     }
 
-    /** Offsets of the batches' Chronicle words in a cycle file, and at last the offset after what follows them. */
+    /**
+     * Returns the offset of each batch's Chronicle length word in a cycle file, followed by the offset at which the
+     * next batch would start.
+     */
     static List<Integer> excerptOffsets(final Path directory, final int cycleIndex) {
         final List<Integer> offsets = new ArrayList<>();
         try (MappedCycle cycle = new MappedCycle(JournalFiles.cycles(directory).get(cycleIndex))) {

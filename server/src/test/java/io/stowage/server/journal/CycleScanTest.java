@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CycleScanTest {
     private static final int METADATA_FLAG = 0x4000_0000;
 
-    /** Long, so that a scan spends most of its time between finding the end and searching behind it. */
+    /** Large, so that a scan spends most of its time between finding the end of the data and searching beyond it. */
     private static final int METADATA_LENGTH = 8 << 20;
 
     @TempDir
@@ -43,7 +43,7 @@ class CycleScanTest {
                 return scan;
             });
             scans.acquire(2);
-            // Reading the file lets the next scan get past its start.
+            // Reading the file takes long enough for the next scan to get under way.
             assertThat(Files.readAllBytes(path)).hasSize(end + 4096);
             writer.write(batch, end + ExcerptCursor.WORD_LENGTH);
 

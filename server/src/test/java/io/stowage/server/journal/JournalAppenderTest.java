@@ -120,7 +120,7 @@ class JournalAppenderTest {
         assertThat(last.getInt(JournalLayout.MAGIC_OFFSET)).isEqualTo(JournalLayout.MAGIC_AND_VERSION);
     }
 
-    /** Most excerpts are written past its appender, and count all the same. */
+    /** Most excerpts bypass Chronicle's appender, but Chronicle must still be able to count them and seek by index. */
     @Test
     void shouldBeCountedByChronicleItself() {
         final int count = 20_000;
@@ -209,7 +209,7 @@ class JournalAppenderTest {
     @ParameterizedTest
     @EnumSource(SyncLevel.class)
     void shouldNotAllocateWhereverTheWriterIsInBlocksAndCycles(final SyncLevel level) {
-        // given: in each window of batches several cycle files are begun, a dozen blocks mapped and allotted
+        // given: each window of batches starts several cycle files, and maps and preallocates many blocks
         final com.sun.management.ThreadMXBean threads =
                 (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         try (Journal journal = Journal.open(new Journal.Context()
@@ -237,7 +237,8 @@ class JournalAppenderTest {
                 allocated[window] = threads.getCurrentThreadAllocatedBytes() - before;
             }
 
-            // then: at first the compilers are still at work, and what they cannot leave out yet is allocated
+            // then: at least one window allocates nothing; early ones may, until the JIT compiler has eliminated the
+            // allocations
             System.out.println("allocated by " + BATCHES_A_WINDOW + " batches: " + Arrays.toString(allocated));
             assertThat(Arrays.stream(allocated).min()).hasValue(0);
         }
@@ -277,7 +278,7 @@ class JournalAppenderTest {
         return Journal.open(CrashImage.context(directory, CYCLE_BYTES));
     }
 
-    /** Forces nothing, which would take minutes and leaves nothing on the heap. */
+    /** Skips syncing, which would take minutes and does not allocate on the heap anyway. */
     private static final class NoForce implements CycleForce {
         @Override
         public void file(final FileChannel channel) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** On a small file system of its own, for which the machine must let us mount one. */
+/** Tests a journal whose disk fills up, using a small tmpfs. Skipped without permission to mount. */
 class JournalDiskFullTest {
     private static final int DISK_MIB = 24;
     private static final int COMMAND_LENGTH = 1000;

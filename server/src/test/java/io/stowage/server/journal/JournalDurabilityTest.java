@@ -10,7 +10,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Before a snapshot is published, all of the journal that it stands for is forced: from which file on. */
+/**
+ * Tests the choice of the first journal file to sync. All of the journal that a snapshot covers must be synced before
+ * the snapshot is published.
+ */
 class JournalDurabilityTest {
     private static final int COMMANDS = 1_000;
     private static final int BLOCK_BYTES = 64 << 10;

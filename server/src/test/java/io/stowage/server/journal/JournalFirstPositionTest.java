@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A journal that begins in the middle of the log, behind a state that something else holds. */
+/** Tests a journal that starts at a non-zero log position, as when a snapshot holds the earlier state. */
 class JournalFirstPositionTest {
     private static final long FIRST = 4_096;
     private static final int COMMAND_LENGTH = 24;

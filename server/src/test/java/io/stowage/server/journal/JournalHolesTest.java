@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a power cut can leave of an unsynced journal: any subset of its sectors and files. */
+/** Tests the recovery of an unsynced journal after a power loss, which can lose any subset of its sectors and files. */
 @Tag("sized")
 class JournalHolesTest {
     private static final int ROUNDS = Boolean.getBoolean("tests.long") ? 300 : 20;
@@ -121,12 +121,12 @@ class JournalHolesTest {
         erase(CrashImage.cyclePath(directory, index), offsets.get(1), offsets.get(2));
     }
 
-    /** Returns the offset of the first lost byte. */
+    /** Deletes, truncates or partly zeroes a cycle file at random. Returns the offset of the first lost byte. */
     private int lose(final int index, final List<Integer> offsets, final Random random) throws IOException {
         final Path file = CrashImage.cyclePath(directory, index);
         final int from = random.nextInt(5) == 0 ? 0 : random.nextInt(offsets.getFirst(), offsets.getLast() + 1);
         final int kind = random.nextInt(5);
-        // A server syncs the first file before it serves.
+        // Never delete the first file: a server syncs it before accepting requests.
         if (kind == 0 && index > 0) {
             Files.delete(file);
             return 0;

@@ -93,7 +93,7 @@ class JournalLayoutTest {
         }
     }
 
-    /** The file itself is Chronicle Queue's; the batches in it are ours, to the byte. */
+    /** Compares only the batches, byte for byte. The rest of the file format belongs to Chronicle Queue. */
     @Test
     void shouldWriteTheSameBatchesAsTheFirstFormat(@TempDir final Path written) throws Exception {
         copyGolden(GOLDEN_CYCLE);

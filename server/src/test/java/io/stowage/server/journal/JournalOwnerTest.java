@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class JournalOwnerTest {
-    /** Files that a writer begins while it is looked at. */
+    /** The number of cycle files that the writer creates while the test reads concurrently. */
     private static final int LIVE_CYCLES = Boolean.getBoolean("tests.long") ? 400 : 100;
 
     @TempDir
@@ -143,7 +143,7 @@ class JournalOwnerTest {
     @Test
     void shouldSayWhatToDoAboutADirectoryWithoutPermission() throws Exception {
         final Path locked = Files.createDirectory(directory.resolve("locked"));
-        // Root passes all permission bits; the immutable flag binds root, too, where the file system has it.
+        // Root ignores permission bits, but not the immutable flag, if the file system supports it.
         final boolean isRoot = "root".equals(System.getProperty("user.name"));
         final String[] lock = {isRoot ? "chattr" : "chmod", isRoot ? "+i" : "a-w", locked.toString()};
         final String[] unlock = {lock[0], isRoot ? "-i" : "u+w", lock[2]};

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pages of the journal are in memory before the writer comes to them. */
+/** Tests that journal pages are prefaulted ahead of the writer, and that finished files waste no disk space. */
 @EnabledOnOs(OS.LINUX)
 class JournalPagesTest {
     private static final int BLOCK_BYTES = 8 << 20;
@@ -44,7 +44,7 @@ class JournalPagesTest {
                 .blockBytes(BLOCK_BYTES)
                 .reserveBytes(BLOCK_BYTES)
                 .minFreeBytes(0))) {
-            // when: the second batch is the first that finds blocks ahead
+            // when: two batches, because only the second finds blocks prepared ahead of it
             append(journal.appender());
             append(journal.appender());
 
@@ -53,7 +53,7 @@ class JournalPagesTest {
                 LockSupport.parkNanos(LOOK_INTERVAL_NS);
             }
 
-            // and: they are written to as ever
+            // and: the prefaulted pages can be written normally
             for (int i = 0; i < 100; i++) {
                 append(journal.appender());
             }
@@ -65,7 +65,7 @@ class JournalPagesTest {
     @Test
     @Timeout(60)
     void shouldLeaveAFullFileNoMoreBlocksOfTheDiskThanItNeeds() throws Exception {
-        // given: files that are longer than what the kernel reads ahead in small pages when they are begun
+        // given: files that are longer than the kernel's initial small-page readahead
         final int cycleBytes = 16 << 20;
         final int blockBytes = 4 * BLOCK_BYTES;
         try (Journal journal = Journal.open(new Journal.Context()
@@ -76,7 +76,7 @@ class JournalPagesTest {
                 .reserveBytes(blockBytes)
                 .minFreeBytes(0))) {
             while (journal.appender().position()
-                    <= 3 * cycleBytes + PAGE_BYTES) { // each file ends a little later than it might
+                    <= 3 * cycleBytes + PAGE_BYTES) { // each file ends slightly beyond cycleBytes
                 append(journal.appender());
             }
 
@@ -108,7 +108,7 @@ class JournalPagesTest {
         }
     }
 
-    /** Of all mappings of journal files of this directory. */
+    /** Returns the resident size of all mappings of this directory's journal files, in KiB. */
     private long residentKib() throws IOException {
         long kib = 0;
         boolean isJournal = false;

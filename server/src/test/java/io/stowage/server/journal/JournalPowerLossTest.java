@@ -14,7 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** On a file system in a file that is shut down under load, for which the machine must let us mount one. */
+/**
+ * Simulates a power loss by shutting down a loop-mounted file system while a process appends to the journal. Skipped
+ * without permission to mount.
+ */
 @Tag("sized")
 @Tag("slow")
 class JournalPowerLossTest {
@@ -91,11 +94,9 @@ class JournalPowerLossTest {
             }
             acknowledged = Math.max(acknowledged, process.catchUp());
             disk.cutPower();
-            // A force that is under way when ext4 is shut down may report success for what the shutdown dropped; with
-            // the
-            // power really off nobody would hear of it. So the last acknowledgement after the cut does not count, and
-            // all
-            // before it do. At level PROCESS acknowledging would go on for ever.
+            // A sync that is in progress when ext4 shuts down may report success for dropped data. After a real power
+            // loss that acknowledgement would never be sent, so ignore the last one. At level PROCESS the process would
+            // keep acknowledging forever, so do not wait for it.
             return level == SyncLevel.PROCESS ? acknowledged : Math.max(acknowledged, process.drainAllButLast());
         }
     }

@@ -6,11 +6,11 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
- * An entry on the heap, for tests to compare.
+ * A heap copy of a journal entry, for comparisons in tests.
  *
- * @param position    of the entry.
- * @param timestampMs of its batch.
- * @param command     its bytes.
+ * @param position the log position at the end of the entry.
+ * @param timestampMs the timestamp of the entry's batch.
+ * @param command the command's bytes.
  */
 record JournalRecord(long position, long timestampMs, long sessionId, int flags, List<Byte> command) {
     static JournalRecord of(
@@ -26,7 +26,7 @@ record JournalRecord(long position, long timestampMs, long sessionId, int flags,
         return new JournalRecord(position, timestampMs, sessionId, flags, List.of(bytes));
     }
 
-    /** Everything that a reader delivers from a position on, to the end. */
+    /** Returns all entries from the reader's current position to the end of the journal. */
     static List<JournalRecord> readAll(final JournalReader reader) {
         final List<JournalRecord> records = new ArrayList<>();
         final JournalEntryHandler collect = (position, timestampMs, sessionId, flags, buffer, offset, length) ->

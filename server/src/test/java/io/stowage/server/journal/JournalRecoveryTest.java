@@ -110,7 +110,7 @@ class JournalRecoveryTest {
         image.restore(directory);
         final List<Integer> offsets = CrashImage.excerptOffsets(directory, 0);
 
-        // Every seventh bit is still one of each byte.
+        // A step of seven bits still hits every byte.
         final int step = Boolean.getBoolean("tests.long") ? 1 : 7;
 
         for (int bit = offsets.get(BATCHES - 1) * 8; bit < offsets.get(BATCHES) * 8; bit += step) {
@@ -154,7 +154,7 @@ class JournalRecoveryTest {
             if (isRefused()) {
                 refused++;
             } else {
-                // One of Chronicle's own bytes, which nobody reads.
+                // The bit is in Chronicle's metadata, which recovery does not read.
                 assertThat(recover(image, BATCHES)).isNull();
             }
         }
@@ -306,7 +306,10 @@ class JournalRecoveryTest {
         }
     }
 
-    /** Recovers, checks that exactly the first batches are there, and now and then appends to them and checks again. */
+    /**
+     * Recovers the journal, asserts that it holds exactly the first {@code batches} batches, and returns the recovery
+     * message, if any. Every twentieth call also checks that appending works.
+     */
     private @Nullable String recover(final CrashImage image, final int batches) {
         final List<JournalRecord> expected = image.recordsOfBatches(batches);
         final byte[] command = {1, 2, 3};

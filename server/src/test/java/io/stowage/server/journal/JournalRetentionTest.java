@@ -11,7 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is let go of is before a position, beyond what is to be kept, and never needed again. */
+/**
+ * Tests that retention deletes only journal files that a snapshot covers and that are outside the size and age to keep.
+ */
 class JournalRetentionTest {
     private static final int COMMAND_LENGTH = 100;
     private static final int COMMANDS = 2_000;
@@ -42,7 +44,7 @@ class JournalRetentionTest {
     @Test
     void shouldKeepWhatIsYoungerThanToldThoughItsSizeWouldLetItGo() {
         write(COMMANDS);
-        // Batch i has the time i: the newest has COMMANDS - 1.
+        // Batch i has timestamp i, so the newest has COMMANDS - 1.
         final long keepMs = COMMANDS / 2;
         final long end = JournalStat.of(directory).lastPosition();
 
@@ -56,7 +58,7 @@ class JournalRetentionTest {
         assertThat(JournalStat.of(directory).files()).hasSize(2);
     }
 
-    /** However many files were removed and written while the reader stood at an end. */
+    /** A reader that paused at the end must continue correctly, however many files were added and deleted meanwhile. */
     @ParameterizedTest
     @ValueSource(ints = {300, 1_000, 4_000})
     void shouldNotMakeAReaderLoseItsPlace(final int more) {
@@ -106,7 +108,7 @@ class JournalRetentionTest {
                 assertThat(reader.position()).isEqualTo(end);
             }
         }
-        // A writer goes on behind what is left.
+        // A writer can still append to the remaining journal.
         final long end = JournalStat.of(directory).lastPosition();
         write(1);
         assertThat(JournalStat.of(directory).lastPosition()).isGreaterThan(end);

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 class MarkSignatureTest {
     private final MarkFile mark = new MarkFile(1, 1, 1, 0, 0, MarkFile.NOT_CLOSED);
 
-    /** The kernel's time for files moves in ticks of some milliseconds. */
+    /**
+     * File timestamps have a resolution of several milliseconds, so an immediate copy could have the same ones as the
+     * original.
+     */
     @Test
     void shouldTellACopyThatIsMadeAtOnce(@TempDir final Path original) throws IOException {
         mark.write(original, false);

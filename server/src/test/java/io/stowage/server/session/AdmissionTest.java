@@ -14,7 +14,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Which refusal a client gets where several things are wrong at once: each line mends one more. */
+/**
+ * Tests the order of the admission checks. A client starts with several faults, and each successive assertion corrects
+ * one.
+ */
 class AdmissionTest {
     private static final int VERSION = Protocol.VERSION;
     private static final int OTHER_VERSION = Protocol.VERSION + (1 << 16);
@@ -137,7 +140,7 @@ class AdmissionTest {
         return told(member.onLoggedRequest(claim, new Proved(Role.CHUNK, SENDER)));
     }
 
-    /** From another machine, at a door for one session. */
+    /** Returns the outcome of a datagram proof from a remote machine, with a session limit of 1. */
     private static String datagram(
             final Admission door, final ProofFrame answer, final boolean isLeading, final int openCount) {
         return told(door.onDatagramProof(false, NONCE, answer, isLeading, openCount, 1));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class ReplyChannelTest {
-    /** In the queue it would never leave, and nothing behind it either. */
+    /** A queued oversized frame could never be sent, and would block all frames after it. */
     @Test
     void shouldRefuseAFrameThatIsTooLongAlsoWhileOthersWait() {
         try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
@@ -23,7 +23,7 @@ class ReplyChannelTest {
                         .sharedIdleStrategy(IdleStrategyKind.SLEEP.create())
                         .threadingMode(ThreadingMode.SHARED));
                 Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()))) {
-            // given: nobody listens yet
+            // given: the channel has no subscriber yet
             final ReplyChannel channel = new ReplyChannel(new ReplyMemory(1 << 20));
             channel.open(aeron, "aeron:ipc?term-length=64k", 1);
             final IdleStrategy idle = IdleStrategyKind.SLEEP.create();

@@ -51,7 +51,7 @@ class ReplyQueueTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void shouldBehaveLikeAQueueOfCopies(final long seed) {
-        // given: a naive twin, which knows order and contents but no bound
+        // given: an unbounded reference queue, to check order and contents
         final SplittableRandom random = new SplittableRandom(seed);
         final int bound = 8 * random.nextInt(16, 16_384);
         final int longest = random.nextInt(1, 3_000);

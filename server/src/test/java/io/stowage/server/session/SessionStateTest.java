@@ -9,7 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SessionStateTest {
-    /** The table of the state's documentation, written down a second time. */
+    /** An independent copy of the transition table in the Javadoc of {@link SessionState}. */
     private static final Map<SessionState, Set<SessionState>> TRANSITIONS = Map.of(
             SessionState.CONNECTING,
             Set.of(SessionState.CHALLENGED, SessionState.ENDING, SessionState.CLOSED),

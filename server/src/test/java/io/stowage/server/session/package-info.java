@@ -1,4 +1,4 @@
-/** Tests of the parts that sessions are made of. */
+/** Tests of session admission, authorisation, secrets and reply queues. */
 @NullMarked
 package io.stowage.server.session;
 

@@ -22,14 +22,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A snapshot that is made while a server lets go of the journal that it was to be made from. */
+/** Tests creating a snapshot while a server's retention deletes the journal files that it needs. */
 class SnapshotMakerTest {
     private static final int COMMANDS = 2_000;
 
     @TempDir
     private Path directory;
 
-    /** Commands that the engine refuses; they are entries as good as any. */
+    /** Appends zero-filled commands. The engine refuses them, but they are valid journal entries. */
     private void write() {
         final Journal.Context context = new Journal.Context()
                 .directory(directory)
@@ -52,7 +52,7 @@ class SnapshotMakerTest {
 
     @Test
     void shouldBeginAgainFromTheNewerSnapshotThatLetTheJournalGo() {
-        // given: this process found no snapshot, and then the server made one and let the journal before it go
+        // given: this process found no snapshot, and then the server wrote one and deleted the journal before it
         write();
         final SnapshotStore store = new SnapshotStore(directory);
         final Deque<SnapshotStore.Restored> starts = new ArrayDeque<>();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a server does whose journal cannot be forced for a snapshot. */
+/** Tests that a failed journal sync during a snapshot is reported as fatal and never retried. */
 @Timeout(60)
 class SnapshotScheduleTest {
     @TempDir

@@ -1,4 +1,4 @@
-/** Tests of the snapshots beside the journal. */
+/** Tests of snapshot creation and scheduling. */
 @NullMarked
 package io.stowage.server.snapshot;
 

@@ -29,7 +29,10 @@ import org.agrona.LangUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** A connection without sockets, whose buffers would hide what the door itself keeps. */
+/**
+ * Tests a TLS listener's connection on an embedded channel, because socket buffers would hide how much the listener
+ * itself buffers.
+ */
 class FrameConnectionTest {
     private static final UUID CLUSTER = new UUID(1, 2);
 
@@ -69,7 +72,7 @@ class FrameConnectionTest {
         assertThat(channel.bytesBeforeWritable()).isBetween(1L, 64L << 10);
         assertThat(channel.config().isAutoRead()).isFalse();
 
-        // when it reads after all
+        // when the client starts reading
         isClientReading = true;
         channel.flush();
         side.poll(0);
@@ -131,7 +134,7 @@ class FrameConnectionTest {
         return count;
     }
 
-    /** Takes nothing while the client does not read. */
+    /** Simulates a full socket by ignoring flushes while the client is not reading. */
     private final class Socket extends ChannelOutboundHandlerAdapter {
         @Override
         public void flush(final ChannelHandlerContext context) {
@@ -141,7 +144,9 @@ class FrameConnectionTest {
         }
     }
 
-    /** Leads whenever it is asked. */
+    /**
+     * Always reports being the leader, but only since {@code electedNs}, to simulate a re-election between two polls.
+     */
     private final class ElectedAgain implements DoorHost.Leadership {
         @Override
         public boolean isLeading() {

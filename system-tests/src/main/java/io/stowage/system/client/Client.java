@@ -44,7 +44,7 @@ final class Client {
         return name;
     }
 
-    /** Why the latest request was not acknowledged; empty if it was. */
+    /** Returns why the latest request was not acknowledged, or an empty string if it was. */
     String lastError() {
         return lastError;
     }
@@ -82,7 +82,10 @@ final class Client {
                         .toList()));
     }
 
-    /** Reports an empty table, which also releases the grants whose reply was lost. */
+    /**
+     * Releases all space of the extent manager by sending an empty space report, which also covers grants whose reply
+     * was lost. Returns whether the report was acknowledged.
+     */
     boolean release(final int extentManager) {
         version = SEQUENCE.incrementAndGet();
         final String request = """

@@ -24,7 +24,10 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 /** Paced clients on every transport. Some write and read registers; the others compete for the space of three small chunks. */
 public final class Workload implements AutoCloseable {
     public static final int SEGMENTS_PER_CHUNK = 4;
-    /** For anything that must happen eventually. It is far above the 60 s for which starting members wait for each other. */
+    /**
+     * The timeout for anything that must happen eventually. It is far above the 60 s for which starting members wait
+     * for each other.
+     */
     public static final Duration DEADLINE = Duration.ofMinutes(3);
 
     private static final int CHUNKS = 3;
@@ -67,12 +70,15 @@ public final class Workload implements AutoCloseable {
         startSpaceClient("aeron-space", aeron(), 3);
     }
 
-    /** The member that gave the latest acknowledgement. */
+    /** Returns the ID of the member that sent the latest acknowledgement. */
     public int leader() {
         return history.latestAcknowledged().member();
     }
 
-    /** The clients that have fewer acknowledgements since this time, each with its latest error. */
+    /**
+     * Returns the name and latest error of each client that has received fewer than the given number of
+     * acknowledgements since {@code sinceNs}.
+     */
     public List<String> unserved(final long sinceNs, final int acknowledgements) {
         final List<String> served = history.acknowledgedSince(sinceNs).stream()
                 .map(Operation::client)

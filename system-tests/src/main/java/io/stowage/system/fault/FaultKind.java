@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** What can go wrong. {@link Injector} has the steps of each kind. */
+/** The kinds of fault that the suite injects. {@link Injector} implements each of them. */
 public enum FaultKind {
     PARTITION,
     ONE_WAY_PARTITION,
@@ -24,12 +24,15 @@ public enum FaultKind {
     LOST_SHARED_MEMORY,
     DNS;
 
-    /** Whether it may be added to another fault. A round replaces at most one data directory, and needs a writable disk for that. */
+    /**
+     * Returns whether this kind may be added to a round that begins with another fault. A round replaces at most one
+     * data directory, and needs a writable disk for that.
+     */
     boolean canBeAdded() {
         return this != WIPED && this != FOREIGN && this != READ_ONLY_DISK && !isStaged();
     }
 
-    /** Whether it builds a particular situation, which a concurrent fault would spoil. */
+    /** Returns whether this kind sets up a specific scenario that a concurrent fault would disturb. */
     boolean isStaged() {
         return this == DEPOSED_LEADER || this == WIPED_VOTER;
     }

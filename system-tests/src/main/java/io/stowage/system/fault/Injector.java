@@ -28,7 +28,10 @@ public final class Injector implements Runnable {
     private final Timeline timeline;
     private final SplittableRandom random;
 
-    /** A fault that is alone in its round also checks how the cluster behaves while it lasts. */
+    /**
+     * Creates an injector. If the fault is the only one in its round ({@code isAlone}), the injector also checks the
+     * cluster's behaviour during the fault.
+     */
     public Injector(
             final Fault fault,
             final boolean isAlone,
@@ -94,13 +97,16 @@ public final class Injector implements Runnable {
                 other -> isOutgoing ? network.drop(target.id(), other.id()) : network.drop(other.id(), target.id()));
     }
 
-    /** Requests queue in a leader that nobody hears. It returns after their clients have given up and moved on to its successor. */
+    /**
+     * Drops the leader's packets to the other members, so that requests queue up in it. The partition ends after their
+     * clients have given up and switched to the new leader.
+     */
     private Repair deposeLeader(final Machine leader) {
         return expectAcknowledgements().and(oneWayPartition(leader, true));
     }
 
     private Repair cutPower(final List<Machine> machines) {
-        // All stop first, so that none outlives the others by the time that a remount takes.
+        // Kill all members first, so that none outlives the others by the time that a remount takes.
         return onEach(machines, machine -> machine.supervisor().kill()).and(onEach(machines, Machine::cutPower));
     }
 
@@ -121,7 +127,10 @@ public final class Injector implements Runnable {
         return Repair.NONE;
     }
 
-    /** A wiped member can reach only a member that lacks acknowledged commands. If it votes, they are lost. */
+    /**
+     * Wipes a member and lets it reach only a member that lacks acknowledged commands. If the wiped member voted, those
+     * commands would be lost.
+     */
     private Repair wipeVoter(final Machine leader) {
         final Machine lagging = after(leader, random.nextInt(1, 3));
         final Machine wiped = others(lagging).get(random.nextInt(2));
@@ -130,7 +139,7 @@ public final class Injector implements Runnable {
                 .findFirst()
                 .orElseThrow();
         log("member " + lagging.id() + " lags, member " + wiped.id() + " is wiped");
-        // A partition, because a restarted member would wait a minute for the third one before it asks for votes.
+        // Use a partition, because a restarted member would wait a minute for the third one before it requests votes.
         final Repair laggingToComplete = network.disconnect(lagging.id(), complete.id());
         final Repair laggingToWiped = network.disconnect(lagging.id(), wiped.id());
         expectAcknowledgements().run();
@@ -144,7 +153,10 @@ public final class Injector implements Runnable {
         return laggingToComplete.and(wipedToComplete);
     }
 
-    /** The true members must also hold an election while the foreign one is up. */
+    /**
+     * Boots the target from another cluster's data directory, and forces the other two members into an election while
+     * it is up.
+     */
     private Repair bootForeign(final Machine target) {
         final Repair check = expectExit(target).and(expectService());
         final Repair partition =
@@ -177,13 +189,13 @@ public final class Injector implements Runnable {
         if (!isAlone) {
             return dns;
         }
-        // Until the JVMs' address caches have expired.
+        // Wait until the JVMs' address caches have expired.
         Timeline.sleep(3000);
         log("the leader is killed");
         return expectService().and(dns).and(leader.supervisor().kill());
     }
 
-    /** Some clients must be served before the fault is lifted. */
+    /** Returns a check, to be run before the fault is lifted, that the cluster still acknowledges some requests. */
     private Repair expectAcknowledgements() {
         return () -> {
             final long sinceNs = timeline.nowNs();
@@ -193,7 +205,7 @@ public final class Injector implements Runnable {
         };
     }
 
-    /** All clients must be served before the fault is lifted. */
+    /** Returns a check, to be run before the fault is lifted, that the cluster still serves every client. */
     private Repair expectService() {
         return () -> {
             final long sinceNs = timeline.nowNs();
@@ -228,7 +240,7 @@ public final class Injector implements Runnable {
                 .get((machine.id() + steps) % cluster.machines().size());
     }
 
-    /** Injects a fault everywhere at the same time. */
+    /** Injects a fault into all targets concurrently, and returns the combined repair. */
     private static <T> Repair onEach(final List<T> targets, final Function<T, Repair> fault) {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             final List<CompletableFuture<Repair>> repairs = targets.stream()

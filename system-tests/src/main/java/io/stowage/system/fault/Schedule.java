@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** An endless sequence of rounds of overlapping faults. Every kind opens a round before any kind opens its next one. */
+/**
+ * Generates an endless sequence of rounds of overlapping faults from a seed. The first fault of a round cycles through
+ * all kinds in shuffled order, so that every kind is covered.
+ */
 public final class Schedule {
     private final SplittableRandom random;
     private final List<FaultKind> kinds;
@@ -40,7 +43,7 @@ public final class Schedule {
                 random.nextLong(200, 6000);
             case DEPOSED_LEADER -> random.nextLong(5000, 8000);
             case WIPED_VOTER, FOREIGN, SLOW_DISK, FULL_DISK, DNS -> random.nextLong(12_000, 25_000);
-            // On both sides of the election timeout (1 s) and the liveness timeout (10 s).
+            // Covers durations below and above the election timeout (1 s) and the liveness timeout (10 s).
             default -> random.nextLong(500, 15_000);
         };
         return new Fault(kind, delayMs, durationMs, random.nextBoolean() ? 0 : random.nextInt(1, 3), random.nextLong());

@@ -1,4 +1,4 @@
-/** The faults, and the schedule that a seed gives. */
+/** Fault injection, and the seeded schedule of faults. */
 @NullMarked
 package io.stowage.system.fault;
 

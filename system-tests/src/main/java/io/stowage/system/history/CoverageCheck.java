@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Checks that enough happened for the other checks to mean something. */
+/**
+ * Checks that the history has enough acknowledged operations, from every client and of every kind, for the other checks
+ * to be meaningful.
+ */
 public final class CoverageCheck {
     private static final int MIN_PER_CLIENT = 20;
     private static final List<String> KINDS =

@@ -13,14 +13,14 @@ public final class History {
         operations.add(operation);
     }
 
-    /** All finished operations, in the order of their start, which the checks rely on. */
+    /** Returns all finished operations, sorted by start time. The checks rely on this order. */
     public synchronized List<Operation> operations() {
         return operations.stream()
                 .sorted(Comparator.comparingLong(Operation::startNs))
                 .toList();
     }
 
-    /** The history as it was known at this time: requests in flight have no answer. */
+    /** Returns the history as it was known at {@code timeNs}. Requests then in flight count as abandoned. */
     public List<Operation> until(final long timeNs) {
         return operations().stream()
                 .filter(each -> each.startNs() < timeNs)
@@ -44,7 +44,7 @@ public final class History {
                 .orElseThrow();
     }
 
-    /** The acknowledged operations that started after this time, newest first. */
+    /** Returns the acknowledged operations that started after {@code timeNs}, newest first. */
     public synchronized List<Operation> acknowledgedSince(final long timeNs) {
         return operations.reversed().stream()
                 .takeWhile(each -> each.endNs() > timeNs)

@@ -13,13 +13,13 @@ import java.util.Map;
  */
 public record Operation(
         String client, int member, long startNs, long endNs, Outcome outcome, long position, Action action) {
-    /** What the client knows about the effect. */
+    /** What the client knows about whether its request took effect. */
     public enum Outcome {
-        /** The state machine executed it. */
+        /** The state machine executed the request. */
         ACKNOWLEDGED,
-        /** It was not sent, or the answer says that nothing was done. */
+        /** The request was not sent, or the reply says that it had no effect. */
         REFUSED,
-        /** It was sent, and may or may not have taken effect. */
+        /** The request was sent, and may or may not have taken effect. */
         ABANDONED
     }
 
@@ -32,7 +32,7 @@ public record Operation(
     /** Reads all registers. */
     public record Read(List<Long> values) implements Action {}
 
-    /** Reserves one segment on each of these chunks; on none if there was no space. */
+    /** Reserves one segment on each of the listed chunks. The list is empty if there was no space. */
     public record Reserve(List<Integer> chunks) implements Action {}
 
     /** Releases everything that the client has reserved. */

@@ -1,4 +1,4 @@
-/** What the clients observed, and the checks of it. Nothing here depends on a running cluster. */
+/** The history of client operations, and its consistency checks. Nothing here depends on a running cluster. */
 @NullMarked
 package io.stowage.system.history;
 

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The machines of a run, and the installation of a cluster on them. All files are in a tmpfs that ends with the mount namespace. */
 public final class Cluster {
-    /** Hides the host's {@code /run}, and with it any name service cache. */
+    /** The mount point of the tmpfs. It hides the host's {@code /run}, and with it any name service cache. */
     private static final Path SCRATCH = Path.of("/run");
 
     private final Path launcher;
@@ -47,17 +47,17 @@ public final class Cluster {
         return machines;
     }
 
-    /** The secret and certificates of a client role. */
+    /** Returns the directory with the secret and certificates of a client role. */
     public Path clientFiles(final String role) {
         return files.resolve("clients").resolve(role);
     }
 
-    /** What {@code stowage init} wrote for a member. */
+    /** Returns the directory that {@code stowage init} wrote for a member. */
     public Path initialFiles(final Machine machine) {
         return files.resolve("member-" + machine.id());
     }
 
-    /** The machine's data directory in the cluster that was {@linkplain #retire retired}. */
+    /** Returns the machine's data directory from the {@linkplain #retire retired} cluster. */
     public Path foreignDirectory(final Machine machine) {
         return previous.resolve("member-" + machine.id());
     }
@@ -87,7 +87,10 @@ public final class Cluster {
         start(restored);
     }
 
-    /** Stops the cluster, and keeps its directories for use as foreign ones. */
+    /**
+     * Stops the cluster, and saves its data directories so that a later fault can boot a member from another cluster's
+     * data.
+     */
     public void retire() {
         stop();
         copyData(previous);

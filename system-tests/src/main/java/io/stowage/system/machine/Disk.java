@@ -35,7 +35,7 @@ final class Disk {
         freeBytes = remainingBytes;
         resizeFiller();
         if (remainingBytes == 0) {
-            // Like a runaway neighbour, it also takes the space that the member frees.
+            // Like a runaway process on the same disk, the filler also takes any space that the member frees.
             Thread.ofPlatform().daemon().name("filler").start(() -> {
                 while (keepFull()) {
                     Timeline.sleep(REFILL_INTERVAL_MS);

@@ -3,7 +3,7 @@ package io.stowage.system.machine;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** An injected reason for a member to exit, with the words that name it. */
+/** An injected reason for a member to exit, with a pattern that the member's error message must match. */
 public enum ExitCause {
     STALL("stall|pause|slow|timeout|timed out"),
     FULL_DISK("full|space"),

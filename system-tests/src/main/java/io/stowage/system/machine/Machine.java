@@ -62,7 +62,7 @@ public final class Machine {
         return supervisor;
     }
 
-    /** The status code and body of {@code /readyz}, or the error. */
+    /** Returns the status code and body of {@code /readyz}, or "unreachable" with the error. */
     public String readiness() {
         try {
             final URI uri = URI.create("http://" + Network.address(id) + ":" + Network.BASE_PORT + "/readyz");
@@ -94,13 +94,18 @@ public final class Machine {
         return restart;
     }
 
-    /** Replaces the data directory with a copy of this one. The member stays down until the repair. */
+    /**
+     * Replaces the data directory with a copy of {@code files}. The member stays down until the returned repair runs.
+     */
     public synchronized Repair reinstall(final Path files) {
         lostWrites = true;
         return shutDownAndChange("rm -rf data; cp -a \"$1\" data", files);
     }
 
-    /** Reboots with a copy of another directory. The repair reboots with the member's own. */
+    /**
+     * Reboots the member with a copy of {@code foreign} as its data directory. The returned repair reboots it with its
+     * own.
+     */
     public Repair bootFrom(final Path foreign) {
         supervisor.allow(ExitCause.FOREIGN_DIRECTORY);
         shutDownAndChange("mv data own; cp -a \"$1\" data", foreign).run();
@@ -119,7 +124,10 @@ public final class Machine {
         return disk::removeFiller;
     }
 
-    /** The repair is a reset of the machine, because the file system must be mounted again. */
+    /**
+     * Makes all writes to the disk fail. The returned repair power-cycles the machine, because the file system must be
+     * mounted again.
+     */
     public Repair makeDiskReadOnly() {
         supervisor.allow(ExitCause.READ_ONLY_DISK);
         disk.makeReadOnly();

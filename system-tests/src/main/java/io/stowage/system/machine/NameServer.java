@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The only source of the members' addresses, for members and SDK clients alike. */
+/**
+ * A minimal DNS server that can simulate outages. It is the only source of the members' addresses, for members and SDK
+ * clients alike.
+ */
 public final class NameServer {
     /** How look-ups fail. */
     public enum Outage {
@@ -32,7 +35,7 @@ public final class NameServer {
 
     private final List<Outage> outages = new CopyOnWriteArrayList<>();
 
-    /** Starts it, and makes it the resolver of this mount namespace. */
+    /** Starts the name server, and makes it the resolver of this mount namespace. */
     NameServer(final Path directory) throws IOException {
         Shell.run("""
                 cd "$1"
@@ -65,7 +68,7 @@ public final class NameServer {
         }
     }
 
-    /** Turns the query into its response, and returns the length of that. */
+    /** Rewrites the DNS query in place into its response, and returns the response's length in bytes. */
     private int answer(final ByteBuffer message) {
         final String name = readName(message.position(HEADER_BYTES));
         final int member =

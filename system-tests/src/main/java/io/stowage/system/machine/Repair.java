@@ -1,6 +1,6 @@
 package io.stowage.system.machine;
 
-/** Lifts a fault. */
+/** An action that ends an injected fault. */
 @FunctionalInterface
 public interface Repair {
     Repair NONE = () -> {};

@@ -7,7 +7,10 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Restarts a member's process after it has exited, as the systemd unit does, and checks its last line. Thread-safe. */
+/**
+ * Restarts a member's process after it has exited, as the systemd unit does, and checks that its last line of output
+ * names the cause. Thread-safe.
+ */
 public final class Supervisor {
     private static final long RESTART_DELAY_MS = 2000;
 
@@ -17,7 +20,10 @@ public final class Supervisor {
     private final Timeline timeline;
     private final Set<ExitCause> injected = EnumSet.noneOf(ExitCause.class);
     private @Nullable Process process;
-    /** How many faults keep the member down. It starts with the first {@link #release}. */
+    /**
+     * The number of faults that keep the member down. Initially 1, so that the first {@link #release} starts the
+     * member.
+     */
     private int holds = 1;
 
     private int exits;
@@ -51,7 +57,7 @@ public final class Supervisor {
         return () -> signal(paused, "CONT");
     }
 
-    /** Accepts this cause in a last line, until {@link #forgetCauses}. */
+    /** Accepts this cause in the member's exit message, until {@link #forgetCauses} is called. */
     public synchronized void allow(final ExitCause cause) {
         injected.add(cause);
     }
@@ -60,7 +66,7 @@ public final class Supervisor {
         injected.clear();
     }
 
-    /** How often the member has exited by itself. */
+    /** Returns how many times the member has exited without being killed. */
     public synchronized int exits() {
         return exits;
     }

@@ -23,7 +23,10 @@ public final class Timeline {
         return System.nanoTime() - originNs;
     }
 
-    /** Logs an event with the time of the history, and the time of day that the members' logs use. */
+    /**
+     * Logs an event with the seconds since the start of the run, which the history uses, and the time of day, which the
+     * members' logs use.
+     */
     public synchronized void log(final String event) {
         final String line =
                 String.format(Locale.ROOT, "%8.3f %tT.%<tL %s%n", nowNs() / 1e9, System.currentTimeMillis(), event);
@@ -40,7 +43,7 @@ public final class Timeline {
         return !violations.isEmpty();
     }
 
-    /** Returns whether the condition became true in time. */
+    /** Polls the condition, and returns whether it became true within the limit. */
     public static boolean await(final Duration limit, final BooleanSupplier condition) {
         final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {

@@ -27,16 +27,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes join a filled block store on a cluster, whose leader is killed while it balances; then three others are drained with balance enabled. Volumes are written all the time. */
+/**
+ * Tests balance and drain in the example block store on a cluster, under continuous writes. Three nodes are added and
+ * the leader is killed during the resulting balance. Then three other nodes are drained with balance enabled.
+ */
 @Tag("long")
 class BalanceAndDrainIT {
     private static final int THICK_EXTENTS = 64;
     private static final int THIN_EXTENTS = 32;
 
-    /** A third of the disks are new, or leave: a third of the segments has to move. */
+    /**
+     * The number of segments that must move. A third of the disks are new, so a third of the segments move: one per
+     * three-replica extent.
+     */
     private static final int DUE = THICK_EXTENTS + THIN_EXTENTS;
 
-    /** With one slot a chunk, each part takes some times as long as an election. */
+    /**
+     * The minimum duration of a copy. With one slot per chunk, balance and drain each take several times as long as an
+     * election.
+     */
     private static final long COPY_MS = 1_200;
 
     @TempDir
@@ -44,7 +53,7 @@ class BalanceAndDrainIT {
 
     private final CountDownLatch end = new CountDownLatch(1);
 
-    /** A run is long, so it tells all that is wrong. */
+    /** A run is long, so it reports all failures instead of only the first. */
     private final SoftAssertions softly = new SoftAssertions();
 
     /** The chunks of each extent, as far as the volume service's table was read. */
@@ -105,7 +114,7 @@ class BalanceAndDrainIT {
             operator.configure(ConfigKey.BALANCE_PERIOD_MS, 3_000).orThrow();
             operator.configure(ConfigKey.TOPOLOGY_STABLE_MS, 3_000).orThrow();
             operator.configure(ConfigKey.COPY_DEADLINE_MS, 10_000).orThrow();
-            // In the same rack: spread repair, not balance, would fill another.
+            // Add the nodes to the same rack, because a new rack would be filled by spread repair instead of balance.
             for (int i = 0; i < 3; i++) {
                 store.addNode();
             }
@@ -135,8 +144,8 @@ class BalanceAndDrainIT {
         final List<Move> moves = newMoves();
         System.out.println("balance moved " + moves.size() + " segments of " + DUE + " that were due; the disks have "
                 + segments(store));
-        // A disk measures a thin segment that has left until it is deleted. With plans seconds apart, each may give two
-        // too many for that.
+        // A disk's measurement includes a moved thin segment until its file is deleted. With plans only seconds apart,
+        // each disk may therefore give up two segments too many.
         softly.assertThat(moves)
                 .extracting(Move::segment)
                 .doesNotHaveDuplicates()
@@ -144,7 +153,10 @@ class BalanceAndDrainIT {
         softly.assertThat(segments(store)).allSatisfy(count -> assertThat(count).isBetween(DUE / 3 - 3, DUE / 3 + 3));
     }
 
-    /** Gives the progress in percent; 100 only when it has ended. */
+    /**
+     * Records the current completion estimate, and returns the progress of balance in percent: 100 only when it has
+     * finished.
+     */
     private static long watchBalance(final BlockingOperator operator, final Forecasts forecasts) {
         final long askedAtMs = forecasts.nowMs();
         final BalanceRow row = operator.moves().balance().pools().getFirst();
@@ -208,7 +220,7 @@ class BalanceAndDrainIT {
         return BlockingOperator.connect(clients.session(fleet.channel(), Role.OPERATOR), FaultClients.TIMEOUT_NS);
     }
 
-    /** The segments on the new nodes. */
+    /** Returns the number of segments on the new nodes. */
     private static int received(final BlockStore store) {
         return segments(store).stream()
                 .skip(BlockStore.DISKS)
@@ -222,7 +234,10 @@ class BalanceAndDrainIT {
                 .toList();
     }
 
-    /** Extent and index of each segment that has changed its chunk since the last call. The table's file has a line for each change. */
+    /**
+     * Returns the segment moves since the last call. They are read from the extent table's file, which has a line for
+     * each change.
+     */
     private List<Move> newMoves() throws IOException {
         final List<String> lines = Files.readAllLines(scratch.resolve("table"));
         final List<Move> moves = new ArrayList<>();

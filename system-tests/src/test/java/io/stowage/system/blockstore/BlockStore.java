@@ -34,7 +34,10 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import tools.jackson.databind.JsonNode;
 
-/** The example's block store, each part a process of its own, on a server or cluster that runs. */
+/**
+ * Runs the example block store against a running server or cluster, with one process for the volume service and one for
+ * each storage daemon.
+ */
 public final class BlockStore implements AutoCloseable {
     static final int DISKS = 6;
 
@@ -42,14 +45,14 @@ public final class BlockStore implements AutoCloseable {
     static final String FAST = "fast/thick";
 
     private static final String PACKAGE = "io.stowage.examples.blockstore.";
-    /** A member takes datagrams so far above its first port. */
+    /** The offset of a member's datagram port from its base port. */
     private static final int DATAGRAM_PORT = 5;
 
     private static final int REPLICAS = 3;
     private static final long EXTENT_BYTES = 4 << 20;
     private static final long THIN_BLOCK_BYTES = 256 << 10;
 
-    /** A node with its one disk. */
+    /** The storage daemon of a node that has one disk. */
     public static final class Daemon {
         public final Path directory;
         private final int number;
@@ -102,7 +105,10 @@ public final class BlockStore implements AutoCloseable {
     private int nodes;
     private long copyMs;
 
-    /** The server's directory is one that {@code stowage init} has written. */
+    /**
+     * Starts the daemons and the volume service. {@code serverDirectory} must have been created by
+     * {@code stowage init}.
+     */
     public BlockStore(
             final Path root,
             final Path serverDirectory,
@@ -117,7 +123,7 @@ public final class BlockStore implements AutoCloseable {
         this.channel = channel;
         this.datagrams = datagrams;
         order("config", "set", "EXTENT_BYTES", "4MiB");
-        // Shorter than a change of the leader may take.
+        // Deliberately shorter than a failover may take.
         order("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "5s");
         for (int i = 0; i < DISKS; i++) {
             addNode();
@@ -125,7 +131,7 @@ public final class BlockStore implements AutoCloseable {
         volumes = startVolumeService();
     }
 
-    /** On a cluster that runs. */
+    /** Starts a block store on a running cluster. */
     static BlockStore on(final MemberFleet fleet, final Path root, final String diskSize) {
         fleet.awaitCaughtUp();
         final String datagrams = Pattern.compile("localhost:(\\d+)")
@@ -136,7 +142,7 @@ public final class BlockStore implements AutoCloseable {
         return new BlockStore(root, fleet.root(), fleet.channel(), datagrams, diskSize, List.of());
     }
 
-    /** On a standalone server that runs at a port of loopback. */
+    /** Starts a block store on a standalone server that listens on the given loopback port. */
     static BlockStore on(final Path serverDirectory, final int port, final Path root, final String diskSize) {
         return new BlockStore(
                 root,
@@ -189,7 +195,7 @@ public final class BlockStore implements AutoCloseable {
         volumes = startVolumeService();
     }
 
-    /** Starts the volume service anew, with copies that take so long at least. */
+    /** Restarts the volume service so that each segment copy takes at least {@code ms} milliseconds. */
     void paceCopies(final long ms) {
         copyMs = ms;
         volumes.terminate();
@@ -221,7 +227,10 @@ public final class BlockStore implements AutoCloseable {
                 String.valueOf(port + 2));
     }
 
-    /** As a service manager does it: whoever finds no server ends, and is started again. */
+    /**
+     * Starts a block store process and waits until it serves. A process exits if it finds no server, so this makes up
+     * to ten attempts, as a process supervisor would.
+     */
     private ServerProcess start(final String main, final String... args) {
         for (int tries = 1; ; tries++) {
             final ServerProcess process = ServerProcess.start(
@@ -247,10 +256,9 @@ public final class BlockStore implements AutoCloseable {
         return serverDirectory.resolve("secrets." + role).toString();
     }
 
-    // Orders
-    // ----------------------------------------------------------------------------------------------------
+    // Commands
 
-    /** Runs a command of Stowage until it succeeds. */
+    /** Retries a {@code stowage} command until it succeeds, and returns its JSON output. */
     public JsonNode order(final String... words) {
         final List<String> args = new ArrayList<>(List.of(words));
         args.addAll(List.of("--json", "--timeout", "30", "--dir", serverDirectory.toString()));
@@ -262,7 +270,7 @@ public final class BlockStore implements AutoCloseable {
         return Cli.parse(last[0].out());
     }
 
-    /** Asks the volume service. */
+    /** Sends an HTTP request to the volume service, asserts status 200, and returns the response body. */
     public String ask(final String method, final String path) {
         return ask(method, path, HttpURLConnection.HTTP_OK);
     }
@@ -285,16 +293,21 @@ public final class BlockStore implements AutoCloseable {
         }
     }
 
-    // What has to hold
-    // ----------------------------------------------------------------------------------------------------
+    // Consistency checks
 
-    /** Waits until each extent has three files, no other file is there, the keeper has nothing to do, and Stowage counts what the disks have. */
+    /**
+     * Waits until each extent has exactly three segment files, the keeper is idle, and Stowage's space accounting
+     * matches the files on the disks.
+     */
     public void awaitOrder() {
         await(this::filesInDisorder);
         await(this::countsInDisorder);
     }
 
-    /** While nobody writes: waits until Stowage also counts no space but that of the files and of the keeper's prefetched placements. */
+    /**
+     * Waits as {@link #awaitOrder} does, and then until the allocated space is exactly that of the files plus the
+     * keeper's prefetched placements. No writes may be in progress.
+     */
     void awaitExactCounts() {
         awaitOrder();
         await(() -> {
@@ -315,7 +328,9 @@ public final class BlockStore implements AutoCloseable {
                 .sum();
     }
 
-    /** A component of the keeper's {@code PrefetchStatus}. */
+    /**
+     * Returns the named component of the keeper's {@code PrefetchStatus}, parsed from the volume service's status page.
+     */
     long prefetchStatus(final String name) {
         return Long.parseLong(Pattern.compile("PrefetchStatus.*\\b" + name + "=(\\d+)")
                 .matcher(ask("GET", "/"))
@@ -325,7 +340,7 @@ public final class BlockStore implements AutoCloseable {
                 .group(1));
     }
 
-    /** The files of each extent, by its id. */
+    /** Returns the segment files of each extent, by extent ID. */
     public Map<String, List<File>> replicas() {
         return daemons.stream()
                 .flatMap(daemon -> daemon.files("thin", "thick", FAST).stream())
@@ -335,7 +350,7 @@ public final class BlockStore implements AutoCloseable {
                         Collectors.toList()));
     }
 
-    /** While nobody writes. */
+    /** Asserts that all replicas of each extent are identical. No writes may be in progress. */
     public void requireSameReplicas() throws IOException {
         for (final List<File> files : replicas().values()) {
             final byte[] first = Files.readAllBytes(files.getFirst().toPath());
@@ -363,7 +378,7 @@ public final class BlockStore implements AutoCloseable {
             final boolean isThere = daemons.stream()
                     .anyMatch(daemon -> daemon.chunk() == row.get("chunk").asInt());
             final List<Long> figures = Stream.of("segments", "thick", "thinUsed", "thickRx", "thinRx")
-                    // Of a disk that is away, the last measurement stands.
+                    // Stowage keeps the last measurement of an absent disk, so ignore it.
                     .map(name -> name.equals("thinUsed") && !isThere
                             ? 0
                             : row.get(name).asLong())
@@ -391,7 +406,10 @@ public final class BlockStore implements AutoCloseable {
         return counted.equals(found) ? "" : "Stowage counts " + counted + ", the disks have " + found;
     }
 
-    /** Waits until there is no complaint. */
+    /**
+     * Polls until the supplier returns an empty string. Any other result describes what is still wrong, and becomes the
+     * failure message after the timeout.
+     */
     public void await(final Supplier<String> complaint) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.LIMIT_SECONDS);
         for (String last = complaint.get(); !last.isEmpty(); last = complaint.get()) {
@@ -402,7 +420,7 @@ public final class BlockStore implements AutoCloseable {
         }
     }
 
-    /** The last words of the volume service. */
+    /** Returns the last 30 lines of the volume service's output. */
     String said() {
         final List<String> lines = volumes == null ? List.of() : volumes.said();
         return String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));
@@ -410,7 +428,7 @@ public final class BlockStore implements AutoCloseable {
 
     @Override
     public void close() {
-        // In order, so that it takes its shared memory with it.
+        // Stop it gracefully, so that it deletes its shared memory.
         volumes.terminate();
         daemons.forEach(daemon -> daemon.process.close());
         volumes.awaitExit();

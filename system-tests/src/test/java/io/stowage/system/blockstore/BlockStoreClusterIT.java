@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The same as {@link BlockStoreIT} on a cluster, whose leaders are killed. */
+/**
+ * Like {@link BlockStoreIT}, tests that the example block store loses no data, but on a cluster whose leaders are
+ * killed.
+ */
 @Tag("long")
 class BlockStoreClusterIT {
     @TempDir

@@ -18,22 +18,25 @@ import java.util.concurrent.ExecutionException;
 import org.agrona.IoUtil;
 
 /**
- * Strikes a {@link BlockStore} while {@link DiskUsers} write. After each fault the store has to put itself in order, and no user may ever see a wrong byte or an
- * error. In the middle of a repair, the server or the volume service may be killed too.
+ * Injects faults into a {@link BlockStore} while {@link DiskUsers} write to it. The store must repair itself after each
+ * fault, and no workload may see wrong data or an I/O error. The server or the volume service may also be killed during
+ * a repair.
  */
 public final class BlockStoreFaults {
-    /** For which a run goes on with any faults, after those that it must have. */
+    /** The minimum duration of a run. Random faults fill the time that is left after the required ones. */
     private static final Duration TIME = Duration.ofSeconds(
             Long.getLong("tests.faults.block-store-seconds", Boolean.getBoolean("tests.long") ? 1_800 : 0));
 
-    /** What happens. */
+    /** The kinds of fault. */
     enum Kind {
         SERVER_KILLED,
         VOLUME_SERVICE_KILLED,
         DAEMON_KILLED,
-        /** It comes back when its segments have been rebuilt elsewhere. */
+        /**
+         * A daemon is killed and its chunk declared lost. It restarts after its segments have been rebuilt elsewhere.
+         */
         DAEMON_LOST,
-        /** Its segments are gone, and its id is still there. */
+        /** A disk loses its segment files but keeps its chunk ID. */
         DISK_EMPTIED,
         DISK_REPLACED,
         NODE_DRAINED,
@@ -61,9 +64,9 @@ public final class BlockStoreFaults {
     }
 
     /**
-     * Runs some faults once each, and then any until its time is over.
+     * Injects each of the required faults once, and then random faults until the run's time is up.
      *
-     * @param killServer kills the server or the leader, and starts it again.
+     * @param killServer kills and restarts the server or the leader.
      */
     public static void run(final Path scratch, final BlockStore store, final Runnable killServer, final Kind... atLeast)
             throws IOException, InterruptedException, ExecutionException {
@@ -114,7 +117,7 @@ public final class BlockStoreFaults {
                 store.daemons.add(daemon);
             }
             case DISK_EMPTIED -> {
-                // While it runs, and nobody is told.
+                // The daemon keeps running, and nothing reports the loss.
                 daemon.files("thin", "thick").forEach(File::delete);
                 perhapsMore();
             }
@@ -153,7 +156,7 @@ public final class BlockStoreFaults {
         }
     }
 
-    /** Waits until the others have all that it had. */
+    /** Kills a daemon, declares its chunk lost, and waits until its segments have been rebuilt on other disks. */
     private void lose(final Daemon daemon, final String chunk) {
         daemon.kill();
         store.daemons.remove(daemon);

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example's block store on one server keeps every byte, whatever is killed, emptied or taken away. */
+/**
+ * Tests that the example block store on a single server loses no data while processes are killed and disks are emptied
+ * or removed.
+ */
 @Tag("sized")
 @Tag("slow")
 class BlockStoreIT {

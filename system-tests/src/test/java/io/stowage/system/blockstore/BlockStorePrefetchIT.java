@@ -16,10 +16,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** First writes to the example's block store do not wait for its single server. */
+/** Tests that prefetched placements let the example block store serve first writes while its single server is down. */
 @Tag("slow")
 class BlockStorePrefetchIT {
-    /** For each step. Two steps together fit in the smallest stock. */
+    /**
+     * The number of extents written in each step. Two steps together fit in the smallest stock of prefetched
+     * placements.
+     */
     private static final int EXTENTS = 16;
 
     private final int port = FreePorts.inARow(10) + 1;
@@ -79,7 +82,7 @@ class BlockStorePrefetchIT {
         }
     }
 
-    /** Writes and verifies the first block of each extent. */
+    /** Returns the fio options that write and verify the first block of each extent in a range. */
     private static String firstWrites(final int first, final int extents) {
         return "--name=first --rw=write:4092k --bs=4k --verify=crc32c --offset=%dm --size=%dm --io_size=%dk"
                 .formatted(4 * first, 4 * extents, 4 * extents);

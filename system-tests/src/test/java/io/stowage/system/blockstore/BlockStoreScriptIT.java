@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The one command of the README starts a block store, ends all of it, and finds its volumes again. The second start adds a fast tier. */
+/**
+ * Tests that the {@code examples/blockstore} script starts a block store, stops all its processes, and keeps its
+ * volumes across a restart. The second start adds a fast tier.
+ */
 @Tag("long")
 class BlockStoreScriptIT {
     private final int port = FreePorts.inARow(20) + 1;
@@ -94,7 +97,10 @@ class BlockStoreScriptIT {
         }
     }
 
-    /** NBD's handshake for the export "disk", and a read. */
+    /**
+     * Requests a 32 MiB read from the NBD export "disk", which exceeds the service's heap, and waits for the service to
+     * exit.
+     */
     private void askFor32MiB(final Process service) throws IOException, InterruptedException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             final String handshake = "00000001" + "49484156454f5054" + "00000007" + "0000000a" + "000000046469736b0000";

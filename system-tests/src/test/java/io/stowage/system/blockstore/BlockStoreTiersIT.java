@@ -34,7 +34,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Locality and tiers in the example's block store, on three members with secrets and TLS. The steps share one cluster, which is slow to start. */
+/**
+ * Tests locality and tiers in the example block store, on three members with secrets and TLS. The steps share one
+ * cluster, because it is slow to start.
+ */
 @Tag("slow")
 class BlockStoreTiersIT {
     private static final int EXTENT_MIB = 4;
@@ -45,7 +48,9 @@ class BlockStoreTiersIT {
 
     private static final int MAX_ROUNDS = 20;
 
-    /** The start of the volume, which each round overwrites at random, in whichever tier it is. */
+    /**
+     * The size of the range at the start of the volume that each round overwrites at random, whichever tier it is in.
+     */
     private static final int OVERWRITTEN_MIB = 8;
 
     private static final String PINNED_JOB = "--name=pinned --rw=write --bs=256k --size=8m --verify=crc32c";
@@ -59,7 +64,10 @@ class BlockStoreTiersIT {
         LEADER
     }
 
-    /** A conversion that has written a segment to this destination, and is not saved in the table. */
+    /**
+     * A tier conversion in progress: it has written a segment to the destination, but is not yet saved in the extent
+     * table.
+     */
     private record Running(long extent, Daemon source, Daemon destination) {}
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -165,7 +173,10 @@ class BlockStoreTiersIT {
                 .count();
     }
 
-    /** A killed daemon or leader stays down until fio has verified its round. A round in which no sink is caught does not count. */
+    /**
+     * Writes in rounds, and kills one victim per round while an extent sinks. A killed daemon or leader stays down
+     * until fio has verified the round. If no sink is caught, the next round tries the same victim.
+     */
     private void writeWhileConversionsAreKilled() throws Exception {
         final Queue<Victim> victims = new ArrayDeque<>(List.of(
                 Victim.VOLUME_SERVICE, Victim.DESTINATION, Victim.LEADER, Victim.SOURCE, Victim.VOLUME_SERVICE));
@@ -209,7 +220,7 @@ class BlockStoreTiersIT {
                 .filter(id -> !before.changes("CODED", "FAST").contains(id))
                 .iterator();
 
-        // Two reads an extent, so that even a slow scan touches none in three windows.
+        // Only two reads per extent, so that even a slow scan touches no extent in three access windows.
         programs.fio(tiered, "--name=scan --rw=read --bs=2m --size=" + roundOffsetMib(1) + "m");
         final List<Long> hot = new ArrayList<>();
         boolean wasInterrupted;
@@ -222,7 +233,10 @@ class BlockStoreTiersIT {
         log("only the hot range was elevated");
     }
 
-    /** Returns whether the volume service was killed during the elevation. */
+    /**
+     * Reads an extent until it is elevated, and tries to kill the volume service during the elevation. Returns whether
+     * it was killed.
+     */
     private boolean readUntilElevated(final long extent, final TableHistory before) throws Exception {
         final String job =
                 "--name=hot --rw=randread --bs=4k --size=4m --rate_iops=40 --time_based --runtime=3 --offset="
@@ -260,9 +274,10 @@ class BlockStoreTiersIT {
     }
 
     /**
-     * Kills a process while an extent is being converted from a layout. The volume service is suspended meanwhile, so that the conversion cannot end first.
+     * Kills the victim while an extent is being converted from the given layout. The volume service is suspended
+     * meanwhile, so that the conversion cannot finish first.
      *
-     * @return false if there was none as long as the condition held.
+     * @return false if no conversion was found while the condition held.
      */
     private boolean killDuring(
             final String layout, final LongPredicate extents, final Victim victim, final BooleanSupplier condition)
@@ -287,7 +302,10 @@ class BlockStoreTiersIT {
         return false;
     }
 
-    /** Leaves out extents that were elevated, because their segments in the other tier may be leftovers. */
+    /**
+     * Returns a conversion in progress from the given layout, or null. Skips extents that were elevated before, because
+     * their segments in the other tier may be orphans.
+     */
     private @Nullable Running findRunning(final String layout, final LongPredicate extents) {
         final TableHistory table = TableHistory.of(store, "tiered");
         for (final Daemon destination : store.daemons) {
@@ -324,7 +342,7 @@ class BlockStoreTiersIT {
         }
     }
 
-    /** Also waits until idle extents have sunk, and no reservation is left. */
+    /** Waits until idle extents have sunk, the accounting matches the files, and no reservation is left. */
     private void awaitOrder() {
         store.await(() -> {
             final JsonNode tiers = store.order("status").get("tiers");
@@ -337,7 +355,10 @@ class BlockStoreTiersIT {
         log("the counts equal the files");
     }
 
-    /** Reads never use more than two segments, so this checks the third. */
+    /**
+     * Asserts that the three segments of each extent agree, as identical replicas or by parity. Reads use at most two
+     * segments, so they would miss a wrong third one.
+     */
     private void requireConsistentFiles() throws IOException {
         final TableHistory table = TableHistory.of(store, "tiered");
         for (final Map.Entry<String, List<File>> extent : store.replicas().entrySet()) {
@@ -375,7 +396,10 @@ class BlockStoreTiersIT {
                 + ROUND_MIB + "m";
     }
 
-    /** Its pattern differs in each round, so that a lost write shows. */
+    /**
+     * Returns the fio job that overwrites the start of the volume. The pattern differs in each round, so that a lost
+     * write is detected.
+     */
     private static String overwriteJob(final int round) {
         return "--name=overwrite --rw=randwrite --bs=64k --verify=pattern --verify_pattern=\"round" + round
                 + "\"%o --size=" + OVERWRITTEN_MIB + "m";

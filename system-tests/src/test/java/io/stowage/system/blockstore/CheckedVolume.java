@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 
-/** A volume of the block store over NBD, which remembers what was written to it. */
+/** An NBD client for one volume of the block store. It records what it writes, so that the contents can be verified. */
 final class CheckedVolume implements AutoCloseable {
     private static final int BLOCK_BYTES = 16 << 10;
     private static final int EXTENT_BYTES = 4 << 20;
@@ -33,10 +33,10 @@ final class CheckedVolume implements AutoCloseable {
     private final DataOutputStream out;
     private final int extents;
 
-    /** By block, the seed of its bytes. */
+    /** The random seed of each written block's contents, by block number. */
     private final Map<Integer, Long> written = new HashMap<>();
 
-    /** Creates it, and writes the end of each extent: so a thin one grows no more. */
+    /** Creates the volume and writes the last block of each extent, so that thin extents do not grow afterwards. */
     CheckedVolume(final BlockStore store, final String provision, final int extents, final Random random)
             throws IOException {
         this.extents = extents;
@@ -72,7 +72,7 @@ final class CheckedVolume implements AutoCloseable {
         write(random.nextInt(extents * BLOCKS_PER_EXTENT), random.nextLong());
     }
 
-    /** Reads all of it. */
+    /** Reads the whole volume, and asserts that it contains what was written. */
     void requireAsWritten() throws IOException {
         for (int extent = 0; extent < extents; extent++) {
             final byte[] expected = new byte[EXTENT_BYTES];

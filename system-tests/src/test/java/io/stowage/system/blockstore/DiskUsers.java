@@ -17,9 +17,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Three users of a {@link BlockStore}, each with a volume, who write and check their bytes in rounds: fio, qemu-io, and a file system that is copied there and back. */
+/**
+ * Three concurrent workloads that write and verify a volume each of a {@link BlockStore}, in rounds: fio, qemu-io, and
+ * a file system image that is copied to the volume and back.
+ */
 public final class DiskUsers implements AutoCloseable {
-    /** Of the three volumes together. */
+    /** The total number of extents in the three volumes. */
     public static final int EXTENTS = 6 + 6 + 2;
 
     private static final List<String> PROGRAMS =
@@ -50,14 +53,14 @@ public final class DiskUsers implements AutoCloseable {
         users.add(threads.submit(rounds(this::copyAFileSystem, seed + 2, 8)));
     }
 
-    /** The programs that this machine lacks. */
+    /** Returns the required programs that are not installed. */
     static List<String> missing() {
         return PROGRAMS.stream()
                 .filter(name -> NbdPrograms.find(name).isEmpty())
                 .toList();
     }
 
-    /** Throws what has stopped one of them. */
+    /** Rethrows the failure of any workload that has stopped. */
     public void requireWell() throws InterruptedException, ExecutionException {
         for (final Future<Integer> user : users) {
             if (user.isDone()) {
@@ -66,7 +69,10 @@ public final class DiskUsers implements AutoCloseable {
         }
     }
 
-    /** Lets each end its round, and reads once more all that the patterns should be; gives the rounds of each. */
+    /**
+     * Lets each workload finish its round, and verifies the whole qemu-io volume. Returns the number of rounds that
+     * each workload ran.
+     */
     public List<Integer> finish() throws InterruptedException, ExecutionException, IOException {
         end.countDown();
         final List<Integer> rounds = new ArrayList<>();
@@ -81,7 +87,10 @@ public final class DiskUsers implements AutoCloseable {
         return rounds;
     }
 
-    /** Lets fio write, or verify, the first block of each extent of another volume. */
+    /**
+     * Runs fio on the first block of each extent of a volume. {@code mode} is the fio option that selects writing or
+     * verifying.
+     */
     void touchEachExtent(final String volume, final int extents, final String mode)
             throws IOException, InterruptedException {
         programs.run(
@@ -128,7 +137,10 @@ public final class DiskUsers implements AutoCloseable {
                 "--verify_state_save=0");
     }
 
-    /** At any byte, and across the ends of extents. What is read was written in any round before. */
+    /**
+     * Writes byte patterns at unaligned offsets, also across extent boundaries, and verifies random ranges, which any
+     * earlier round may have written.
+     */
     private void writePatterns(final Random random) throws IOException, InterruptedException {
         final List<String> command =
                 new ArrayList<>(List.of("qemu-io", "--image-opts", programs.imageOptions("patterns")));

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** The ranges that were shown for the end of balance or of a drain, and the true end. Times are ms since this was made. */
+/**
+ * Records the estimated completion ranges of a balance or drain, and checks them against the actual completion time.
+ * Times are in milliseconds since this object was created.
+ */
 final class Forecasts {
     private static final int FROM_PERCENT = 10;
 
@@ -26,7 +29,10 @@ final class Forecasts {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
     }
 
-    /** An answer has just come that it still runs. A latest end of 0 is no range. */
+    /**
+     * Records the estimate from a reply, just received, that says the operation is still running. A {@code latestInMs}
+     * of 0 means that there is no estimate.
+     */
     void add(final long askedAtMs, final long percent, final long soonestInMs, final long latestInMs) {
         lastRunningMs = askedAtMs;
         if (percent >= FROM_PERCENT) {
@@ -35,7 +41,10 @@ final class Forecasts {
         }
     }
 
-    /** An answer has just come that it has ended, so it did since the question before. Prints a range for each tenth, and gives those that were wrong. */
+    /**
+     * Returns the estimates that were wrong, and prints one estimate for each 10 % of progress. Call it as soon as a
+     * reply shows completion: the operation finished between the previous query and now.
+     */
     List<String> end() {
         final long endMs = nowMs();
         final List<Forecast> ranges =

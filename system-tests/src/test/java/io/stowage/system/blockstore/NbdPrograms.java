@@ -28,13 +28,16 @@ final class NbdPrograms implements AutoCloseable {
         return "nbd://127.0.0.1:" + store.nbdPort() + '/' + volume;
     }
 
-    /** QEMU's options for a volume. It reconnects when the volume service is back. */
+    /** Returns QEMU's image options for a volume, with which QEMU reconnects after a restart of the volume service. */
     String imageOptions(final String volume) {
         return "driver=nbd,server.type=inet,server.host=127.0.0.1,server.port=" + store.nbdPort() + ",export=" + volume
                 + ",reconnect-delay=300,open-timeout=300";
     }
 
-    /** Returns a URI that outlasts the volume service, because it goes through QEMU as a virtual machine does. */
+    /**
+     * Starts a qemu-nbd relay for a volume, and returns its URI. Connections through it survive restarts of the volume
+     * service, as those of a virtual machine do.
+     */
     String relay(final String volume) throws IOException {
         final Path socket = root.resolve(volume + ".sock");
         relays.add(Subprocess.of(
@@ -51,7 +54,10 @@ final class NbdPrograms implements AutoCloseable {
         return "nbd+unix:///?socket=" + socket;
     }
 
-    /** Returns the results of fio's jobs. The options are separated by spaces. Any I/O error or wrong byte fails it. */
+    /**
+     * Runs fio with space-separated options, and returns the results of its jobs. Any I/O error or wrong byte fails the
+     * test.
+     */
     JsonNode fio(final String uri, final String options) throws IOException {
         final Path report = Files.createTempFile(root, "fio", ".json");
         final List<String> command = new ArrayList<>(List.of(
@@ -76,7 +82,10 @@ final class NbdPrograms implements AutoCloseable {
         return Subprocess.of(words).in(root).runChecked();
     }
 
-    /** The programs for file systems are not on every user's path. Empty where there is none. */
+    /**
+     * Returns the path of a program, or an empty string if it is not installed. Also searches {@code /usr/sbin},
+     * because file system tools are not on every user's path.
+     */
     static String find(final String program) {
         return Stream.of((System.getenv("PATH") + ":/usr/sbin").split(File.pathSeparator))
                 .map(folder -> Path.of(folder, program))

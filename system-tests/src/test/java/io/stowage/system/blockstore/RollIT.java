@@ -24,8 +24,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code node roll} restarts every daemon and every member of the example's block store, while {@link DiskUsers} write and verify. Each of three racks has two
- * nodes and a member. Daemons, volume service and operators use secrets and TLS.
+ * Tests a rolling restart of every daemon and member of the example block store with {@code node roll}, while
+ * {@link DiskUsers} write and verify. Each of three racks has two nodes and a member. Daemons, volume service and
+ * operators use secrets and TLS.
  */
 @Tag("long")
 @Timeout(1_800)
@@ -99,7 +100,7 @@ class RollIT {
     }
 
     private void restart(final List<Daemon> rack, final int member) {
-        // A leader on a held node hands over by itself.
+        // A leader on a node that is held for maintenance transfers leadership by itself.
         final int leader = fleet.awaitLeaderOtherThan(member);
         fleet.awaitCaughtUp();
         if (member == 1) {
@@ -128,7 +129,7 @@ class RollIT {
         assertThat(run("node", "may-stop", "node1", "node3").out())
                 .containsIgnoringWhitespaces("would lose the majority");
 
-        // Without TLS the members answer for themselves. All of them are at localhost.
+        // Without TLS the members are queried directly, and all their addresses are localhost.
         assertThat(store.order("node", "may-stop", "node2").get("cautions").toString())
                 .contains("no node has the address or name of member 0, member 1, member 2");
         store.order("node", "register", "127.0.0.1", "--name", "all", "--zone", "zone-1", "--rack", "rack-1");
@@ -146,7 +147,10 @@ class RollIT {
         }
     }
 
-    /** The volume service stands still, so the question is open when the leader dies. */
+    /**
+     * Kills the leader during {@code node may-stop --hold}. The volume service is suspended, so that the stop check is
+     * still pending at that moment.
+     */
     private void holdAcrossAFailover() {
         fleet.awaitCaughtUp();
         store.volumeService().stop();
@@ -155,7 +159,7 @@ class RollIT {
                     !hold.isAlive() || store.order("status").get("isolated").asInt() == 1 ? "" : "no hold");
             fleet.process(fleet.awaitLeader()).kill();
             store.volumeService().resume();
-            // Not known where the election and the count take over 30 s.
+            // The result is NOT_KNOWN if the election and the spread count take more than 30 s.
             assertThat(hold.awaitExit()).as("%s", hold.output()).isIn(ExitCode.OK, ExitCode.NOT_KNOWN);
             hold.output().forEach(System.out::println);
         }

@@ -29,8 +29,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The topology of the example's block store changes after its data was written, while {@link DiskUsers} write and verify. The files on the disks must end with
- * the best possible spread. The best spread and the fewest moves that reach it are found by trying all sets of three nodes.
+ * Tests spread repair in the example block store: the topology changes after the data was written, while
+ * {@link DiskUsers} write and verify. The files on the disks must end with the best possible spread. The best spread
+ * and the fewest moves that reach it are found by trying all sets of three nodes.
  */
 @Timeout(1_800)
 class SpreadRepairIT {
@@ -45,7 +46,7 @@ class SpreadRepairIT {
     private BlockStore store;
     private @Nullable DiskUsers users;
 
-    /** By chunk. */
+    /** The zone and rack of each chunk, by chunk ID. */
     private final Map<Integer, Place> places = new TreeMap<>();
 
     private record Place(String zone, String rack) {}
@@ -144,7 +145,10 @@ class SpreadRepairIT {
                 () -> store.order("status").get("healthy").asInt() == store.daemons.size() ? "" : "chunks are down");
     }
 
-    /** Moves are paused during the change, so that the lower bound is that of one well-defined placement. */
+    /**
+     * Applies a topology change, and asserts that spread repair reaches the best spread in close to the fewest possible
+     * moves. Moves are paused during the change, so that this lower bound refers to one well-defined placement.
+     */
     private void repairAfter(final String name, final Runnable change) throws Exception {
         store.order("rebalance", "pause");
         store.awaitOrder();
@@ -177,7 +181,7 @@ class SpreadRepairIT {
         store.requireSameReplicas();
         assertThat(poorSpreadOnDisks()).isEmpty();
 
-        // Every move counts as one for spread while any extent lacks the best spread, whatever its purpose was.
+        // While any extent lacks the best spread, every move counts as a spread move, whatever its purpose was.
         int spreadMoves = 0;
         int balanceMoves = 0;
         final List<String> after = Files.readAllLines(store.table());
@@ -224,7 +228,10 @@ class SpreadRepairIT {
         return poor == 0 ? "" : poor + " extents lack the best spread on the disks";
     }
 
-    /** The sets of three running chunks with the fewest pairs in one zone, and then in one rack. */
+    /**
+     * Returns the sets of three running chunks with the best spread: the fewest pairs in one zone, and then in one
+     * rack.
+     */
     private List<Set<Integer>> bestSets() {
         final List<Integer> chunks = store.daemons.stream().map(Daemon::chunk).toList();
         final TreeMap<Integer, List<Set<Integer>>> byCost = new TreeMap<>();

@@ -10,11 +10,18 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Each layout and location that the extents of one volume of a {@link BlockStore} have had, read from its append-only table. */
+/**
+ * The successive layouts and locations of each extent of one {@link BlockStore} volume, read from the append-only
+ * extent table.
+ */
 record TableHistory(long firstExtent, Map<Long, List<State>> extents) {
     private static final int INDEX_BITS = 20;
 
-    /** @param chunks in shard order, stale ones too. */
+    /**
+     * The layout and location of an extent at one time.
+     *
+     * @param chunks the chunk IDs in shard order, including those of stale segments.
+     */
     record State(String layout, List<Integer> chunks) {}
 
     static TableHistory of(final BlockStore store, final String volume) {
@@ -51,7 +58,10 @@ record TableHistory(long firstExtent, Map<Long, List<State>> extents) {
         return Objects.requireNonNull(extents.get(extent)).getLast();
     }
 
-    /** The extent of each change from one layout to another, or of each move within one layout. */
+    /**
+     * Returns the extent ID of each change from layout {@code from} to layout {@code to}. If the layouts are equal,
+     * these changes are moves.
+     */
     List<Long> changes(final String from, final String to) {
         final List<Long> changed = new ArrayList<>();
         extents.forEach((id, states) -> {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 record TlsCluster(MemberFleet fleet, String channel, Path ca) implements AutoCloseable {
     static final List<Integer> MEMBER_NODES = List.of(1, 3, 5);
 
-    /** Returns when the members are at the newest feature level. */
+    /** Starts the cluster, and waits until the members are at the newest feature level. */
     static TlsCluster start(final Path scratch) {
         final Authority authority = new Authority(scratch.resolve("ca"));
         final List<String> hosts =

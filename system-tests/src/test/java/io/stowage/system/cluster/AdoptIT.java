@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server under load goes on as three members, as five, as three, and as one server again: what was acknowledged is there each time. */
+/**
+ * Tests {@code cluster adopt} and {@code cluster restore}. A server under load is converted to three members, then
+ * five, three, and a single server again, and must keep every acknowledged command.
+ */
 @Tag("slow")
 class AdoptIT {
     private static final int ANSWERS = 400;
@@ -163,7 +166,10 @@ class AdoptIT {
         }
     }
 
-    /** Id 2 may have been given since the backup. */
+    /**
+     * Asserts that a new chunk gets a much higher ID after a restore, because ID 2 may have been assigned since the
+     * backup.
+     */
     private static void requireIdsRaised(final Path directory) {
         assertThat(ServerProcess.run(
                         Program.present(),
@@ -177,7 +183,7 @@ class AdoptIT {
                 .containsPattern("chunk \\d{9,} is registered");
     }
 
-    /** Killed under load. */
+    /** Runs the load against a standalone server, and then kills the server. */
     private void serveAlone(
             final FaultClients clients, final Random random, final Path directory, final boolean isFirst) {
         try (ServerProcess server = run("serve", "--dir", directory.toString(), "--port", "0")) {
@@ -207,7 +213,10 @@ class AdoptIT {
         }
     }
 
-    /** What the cluster began with is not in its log: an empty member must fetch the snapshot. */
+    /**
+     * Wipes a member's state and restarts it. The cluster's initial state is not in its log, so the member must fetch
+     * the snapshot.
+     */
     private static void wipeAndRejoin(final ServerProcess member, final Path directory) {
         member.terminate();
         member.awaitExit();
@@ -220,7 +229,7 @@ class AdoptIT {
         }
     }
 
-    /** Looks for what was acknowledged before, then asks for more, to the last moment. */
+    /** Verifies that everything acknowledged so far is present, and then runs more reservations. */
     private void load(final FaultClients clients, final Random random, final String channel, final boolean isFirst) {
         try (BlockingOperator operator =
                 BlockingOperator.connect(clients.session(channel, Role.OPERATOR), FaultClients.TIMEOUT_NS)) {

@@ -11,7 +11,10 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** A client that keeps allocating in one session of a cluster, gently, and keeps a ledger of what was acknowledged. */
+/**
+ * Runs a light allocation load over one session with a cluster, and records the acknowledged requests so that they can
+ * be checked against the cluster's accounting.
+ */
 public final class ClusterLoad implements AutoCloseable {
     private static final int STRIDE = 25;
     private static final long PAUSE_MS = 20;
@@ -43,7 +46,7 @@ public final class ClusterLoad implements AutoCloseable {
         return new ReservationLoad(clients.session(fleet.channel(), Role.OPERATOR), random, space, Campaign.EMS, 1);
     }
 
-    /** Goes on until so many more are answered. */
+    /** Runs the load until {@code more} further replies have arrived. */
     public void answers(final int more) {
         final int wanted = load.answers() + more;
         try {
@@ -53,7 +56,7 @@ public final class ClusterLoad implements AutoCloseable {
         }
     }
 
-    /** Goes on while something else happens. */
+    /** Runs the load for as long as the condition is true. */
     public void during(final BooleanSupplier isHappening) {
         while (isHappening.getAsBoolean()) {
             answers(STRIDE);
@@ -66,7 +69,7 @@ public final class ClusterLoad implements AutoCloseable {
         }
     }
 
-    /** Goes on until a member that was started has the log nearly as far as the leader. */
+    /** Runs the load until a restarted member has nearly caught up with the leader's log. Fails if the member exits. */
     void untilCaughtUp(final int member) {
         during(() -> fleet.process(member).isAlive() && !fleet.isCaughtUp(member));
         if (!fleet.process(member).isAlive()) {
@@ -74,22 +77,28 @@ public final class ClusterLoad implements AutoCloseable {
         }
     }
 
-    /** Requests that were answered so far. */
+    /** Returns the number of requests acknowledged so far, over all sessions. */
     public int acknowledged() {
         return acknowledgedBefore + load.answers();
     }
 
-    /** Longest time that this session was without an answer. */
+    /** Returns the longest time that the current session went without a reply. */
     public long longestGapNs() {
         return load.longestGapNs();
     }
 
-    /** Waits until all chunks are heard; gives back the longest time that one was not, since the last call. */
+    /**
+     * Waits until a keepalive of every chunk is acknowledged. Returns the longest time, in nanoseconds, that a chunk
+     * went without an acknowledgement since the last call.
+     */
     public long awaitChunks() {
         return clients.awaitKeepAlives();
     }
 
-    /** Takes the last answers, and compares the ledger with what the cluster says; the session is over. */
+    /**
+     * Waits for the outstanding replies, closes the session, and checks the cluster's accounting against the
+     * acknowledged requests.
+     */
     public void reconcile() {
         load.awaitAnswers();
         load.close();
@@ -98,14 +107,17 @@ public final class ClusterLoad implements AutoCloseable {
         }
     }
 
-    /** Compares the ledger, and goes on in another session: of what one change of the leader left unanswered it is known then how it ended. */
+    /**
+     * Calls {@link #reconcile} and continues in a new session. Use it after each failover, to resolve the requests that
+     * the failover left unanswered.
+     */
     public void reconcileAndGoOn() {
         acknowledgedBefore += load.answers();
         reconcile();
         load = open();
     }
 
-    /** Compares the ledger with a cluster that was started again. */
+    /** Checks the accounting of a restarted cluster against the acknowledged requests. */
     void reconcileAgain() {
         try (BlockingOperator operator = operator()) {
             space.reconcile(operator, Campaign.EMS);

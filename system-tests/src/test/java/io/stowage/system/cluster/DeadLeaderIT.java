@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The timeouts are so long that no follower starts an election during the test. */
+/**
+ * Tests that a follower stops redirecting TLS clients to a dead leader. The timeouts are so long that no election
+ * starts during the test.
+ */
 @Tag("slow")
 @Timeout(300)
 class DeadLeaderIT {

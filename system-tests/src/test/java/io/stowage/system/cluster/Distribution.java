@@ -5,11 +5,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Times of the same kind, in order.
- *
- * @param p90Ms 90th percentile.
- */
+/** The minimum, median, 90th percentile and maximum of a set of durations. */
 record Distribution(long minMs, long p50Ms, long p90Ms, long maxMs) {
     static Distribution of(final long[] timesNs) {
         final long[] sorted = timesNs.clone();
@@ -18,12 +14,12 @@ record Distribution(long minMs, long p50Ms, long p90Ms, long maxMs) {
                 percentile(sorted, 0), percentile(sorted, 50), percentile(sorted, 90), percentile(sorted, 100));
     }
 
-    /** The least time that so many of a hundred do not exceed. */
+    /** Returns the nearest-rank percentile of sorted nanosecond durations, in milliseconds. */
     private static long percentile(final long[] sorted, final int percent) {
         return TimeUnit.NANOSECONDS.toMillis(sorted[Math.max(0, (sorted.length * percent + 99) / 100 - 1)]);
     }
 
-    /** By the silence after which members elect another leader. */
+    /** Formats the percentiles, and the median as a multiple of the election timeout. */
     @Override
     public String toString() {
         final double configuredMs = TimeUnit.NANOSECONDS.toMillis(MemberFleet.ELECTION_TIMEOUT_NS);

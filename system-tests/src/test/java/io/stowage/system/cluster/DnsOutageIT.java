@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The members' names disappear from the hosts file that they use in place of DNS. */
+/**
+ * Tests failover and restart during a DNS outage, which is simulated by removing the members' names from their hosts
+ * file.
+ */
 @Tag("slow")
 class DnsOutageIT {
     private static final List<String> NAMES = List.of("alpha", "beta", "gamma");

@@ -20,8 +20,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The replicated log is cut below what snapshots cover, so that archives stay short while it grows; a member that comes back later
- * than that, or with an empty disk, fetches the state instead of asking for ever for what nobody has.
+ * Tests log truncation and the recovery of members that lack part of the log. The part that snapshots cover is deleted,
+ * so that archives stay small. A member that needs a deleted part, after a long outage or with an empty disk, must
+ * fetch the state instead of retrying forever.
  */
 @Tag("long")
 class EmptyMemberIT {
@@ -73,7 +74,7 @@ class EmptyMemberIT {
                 fleet.process(away).kill();
                 final long end = fleet.logPosition();
                 load.answers(MANY);
-                // The leader keeps for a while what a member would need that it has not heard from for moments only.
+                // Wait for truncation: the leader retains for a while the log that a recently seen member needs.
                 load.during(() -> logStart(fleet.process(leader)) <= end);
 
                 requireToldWhatToDo(fleet, away, load);
@@ -100,12 +101,12 @@ class EmptyMemberIT {
                 for (int i = 0; i < TIMES; i++) {
                     load.answers(MANY);
                 }
-                // How much that is at one moment depends on how fast its members are; that it does not grow for ever
-                // does not.
+                // The archive size at any one moment depends on the members' speed, so require only that it becomes
+                // small eventually.
                 load.during(() -> !areShort(fleet));
                 load.reconcile();
             }
-            // Journals are short here: one that stopped far behind the others would have nothing in common with them.
+            // Journals are short here, so that of a member that stopped far behind would not overlap with the others.
             fleet.awaitSame();
             fleet.stop();
             System.out.println(fleet.compareHistories().strip());
@@ -127,7 +128,7 @@ class EmptyMemberIT {
         assertThat(status).isEqualTo(1);
     }
 
-    /** Where a member says that its log begins; 0 before it has removed anything. */
+    /** Returns the first log position that a member still has, parsed from its output; 0 before any truncation. */
     private static long logStart(final ServerProcess member) {
         return member.said().stream()
                 .map(LOG_START::matcher)

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The leader counts a member for seconds after it has ended; whoever believed it would stop the next one too early. */
+/**
+ * Tests that the cluster status shows an exited member as unresponsive at once. The leader still counts it as active
+ * for some seconds, and an operator who relied on that would stop the next member too early.
+ */
 @Timeout(120)
 @Tag("slow")
 class EndedMemberIT {

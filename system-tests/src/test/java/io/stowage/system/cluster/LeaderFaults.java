@@ -14,10 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A cluster whose leader is taken away under load, again and again, while a client goes on in one session through each change of the
- * leader. After each the cluster must hold every reservation that was acknowledged, before and after it, and of what was not
- * answered a first part; in the end all members must have the same history and the same
- * state.
+ * Repeatedly kills or suspends a cluster's leader under load, while a client keeps its session across each failover.
+ * After each failover the cluster must hold every acknowledged reservation, plus a prefix of the unanswered ones. At
+ * the end all members must have the same history and state.
  */
 public final class LeaderFaults {
     private static final int ANSWERS_MIN = 50;
@@ -48,20 +47,21 @@ public final class LeaderFaults {
         withoutServiceNs = new long[strikes];
     }
 
-    /** What is done to a leader. */
+    /** The fault to inject into the leader. */
     public enum Fault {
-        /** SIGKILL; it is started again when the others serve. */
+        /** SIGKILL, and a restart once the other members serve. */
         KILL,
-        /** SIGSTOP, and SIGCONT when the others serve: it wakes up as a leader that is none any more. */
+        /** SIGSTOP, and SIGCONT once the other members serve, so that the member resumes as a stale leader. */
         STOP
     }
 
     /**
-     * What was seen.
+     * The results of a run.
      *
-     * @param acknowledged   requests; none of them was lost.
-     * @param unanswered     requests at the moment of a fault.
-     * @param withoutService time from a fault to the next answer.
+     * @param acknowledged the number of acknowledged requests, none of which was lost.
+     * @param unanswered the number of requests that a fault left unanswered.
+     * @param done the number of unanswered requests that had been applied.
+     * @param withoutService the time from each fault to the next reply.
      */
     public record Counts(long acknowledged, long unanswered, long done, Distribution withoutService) {}
 

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster whose leaders are killed or stopped under load forgets nothing that it has acknowledged, and invents nothing. */
+/**
+ * Tests that a cluster whose leaders are killed or suspended under load keeps every acknowledged reservation, and holds
+ * none that was not requested.
+ */
 @Tag("sized")
 @Tag("slow")
 class LeaderKillIT {

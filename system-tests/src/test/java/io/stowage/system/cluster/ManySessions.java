@@ -22,7 +22,10 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
-/** As many sessions as told, each of a chunk that keeps alive, open in a cluster whose leader is killed; all must go on. */
+/**
+ * Opens a given number of chunk sessions with a cluster and kills its leader. Every chunk must then get its keepalives
+ * acknowledged again.
+ */
 public final class ManySessions {
     private static final int AT_ONCE = 32;
     private static final int CHUNKS_PER_NODE = 64;
@@ -39,10 +42,10 @@ public final class ManySessions {
     private int next;
 
     /**
-     * To be run once.
+     * Prepares a single run.
      *
-     * @param heartbeatSeconds silence after which members, and clients, take the leader for dead; on a machine that lets nobody run for seconds, sessions need more
-     *     than the default.
+     * @param heartbeatSeconds the timeout after which members and clients consider the leader dead. A machine that
+     *     stalls processes for seconds needs more than the default.
      */
     public ManySessions(final Path scratch, final int count, final int heartbeatSeconds) {
         this.scratch = scratch;
@@ -51,13 +54,13 @@ public final class ManySessions {
     }
 
     /**
-     * What was seen.
+     * The results of a run.
      *
-     * @param sessions      that were open.
-     * @param openedNs      time until all were.
-     * @param firstNs       from the kill to the first acknowledgement.
-     * @param allNs         to the last chunk's first acknowledgement.
-     * @param stayed        sessions that outlived their leader; the others were opened anew.
+     * @param sessions the number of open sessions.
+     * @param openedNs the time that opening all sessions took.
+     * @param firstNs the time from the kill to the first acknowledgement.
+     * @param allNs the time from the kill until every chunk had an acknowledgement.
+     * @param stayed the number of sessions that survived the failover; the others reconnected.
      */
     public record Counts(int sessions, long openedNs, long firstNs, long allNs, int stayed) {
         @Override
@@ -111,7 +114,7 @@ public final class ManySessions {
         return new Counts(count, openedNs, firstNs, allNs, Math.toIntExact(stayed));
     }
 
-    /** Some handshakes at a time; true once all chunks are alive. */
+    /** Opens more sessions, with a limit on concurrent handshakes. Returns true once all chunks are alive. */
     private boolean openMore(final FaultClients clients, final String channel) {
         final long opening = chunks.stream()
                 .filter(chunk -> chunk.client.state() != ChunkState.ALIVE)
@@ -143,7 +146,7 @@ public final class ManySessions {
                 + chunks.stream().collect(Collectors.groupingBy(chunk -> chunk.lastError, Collectors.counting()));
     }
 
-    /** A chunk, and what it heard since the kill. */
+    /** A chunk client that tracks its acknowledgements and leader changes since the kill. */
     private static final class Chunk implements ChunkListener, AutoCloseable {
         private final ChunkClient client;
         private String lastError = "none";
@@ -187,7 +190,10 @@ public final class ManySessions {
             return workCount;
         }
 
-        /** Answered by another leader, or in a session that was opened after the kill; not by what the dead one had sent. */
+        /**
+         * Returns whether the chunk has received an acknowledgement from the new leader or in a new session. Late
+         * replies from the killed leader do not count.
+         */
         boolean goesOn() {
             return acksSince > 0 && (leaderChanges > 0 || isInterrupted);
         }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Many more sessions than Aeron Cluster takes by default outlive their leader. */
+/** Tests that far more sessions than Aeron Cluster's default limit survive a failover. */
 @Tag("long")
 class ManySessionsIT {
     private static final int SESSIONS = Integer.getInteger("tests.faults.sessions", 100);

@@ -12,30 +12,30 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-/** What is done to members of a cluster in the middle of their work, and undone. */
+/** A fault that is injected into the members of a cluster under load, and later repaired. */
 public interface MemberFault {
-    /** Does it. */
+    /** Injects the fault. {@code leader} is the ID of the current leader. */
     void strike(MemberFleet members, int leader);
 
-    /** Whether another member has to take the lead. */
+    /** Returns whether the fault must cause another member to become leader. */
     default boolean deposes() {
         return false;
     }
 
-    /** Whether it has had the effect that it is to have; until then there is more work. */
+    /** Returns whether the fault has taken effect. The caller keeps running load until it has. */
     default boolean isFelt(final MemberFleet members) {
         return true;
     }
 
-    /** Undoes it: all members run, and see each other. */
+    /** Undoes the fault, so that all members run and can reach each other. */
     void repair(MemberFleet members, int leader);
 
-    /** Whether all have come back; until then there is more work. */
+    /** Returns whether all members have recovered. The caller keeps running load until they have. */
     default boolean isRepaired(final MemberFleet members) {
         return true;
     }
 
-    /** SIGKILL of a member that does not lead. */
+    /** Returns a fault that kills a follower with SIGKILL. */
     static MemberFault killFollower() {
         return new MemberFault() {
             private int struck;
@@ -53,7 +53,7 @@ public interface MemberFault {
         };
     }
 
-    /** SIGKILL of the leader. */
+    /** Returns a fault that kills the leader with SIGKILL. */
     static MemberFault killLeader() {
         return new MemberFault() {
             @Override
@@ -73,7 +73,10 @@ public interface MemberFault {
         };
     }
 
-    /** SIGSTOP of the leader, and SIGCONT when another one leads: it wakes up as a leader that is none any more. */
+    /**
+     * Returns a fault that suspends the leader with SIGSTOP. The repair sends SIGCONT after the failover, so that the
+     * member resumes as a stale leader.
+     */
     static MemberFault stopLeader() {
         return new MemberFault() {
             @Override
@@ -94,7 +97,10 @@ public interface MemberFault {
         };
     }
 
-    /** The wall clocks of all members are set at once, forward or back: nobody may be taken for dead for that, member or chunk. */
+    /**
+     * Returns a fault that steps the wall clocks of all members at once, forwards or backwards. No member or chunk may
+     * time out as a result.
+     */
     static MemberFault setClocks(final SettableClock clock, final Random random) {
         return new MemberFault() {
             @Override
@@ -109,7 +115,7 @@ public interface MemberFault {
         };
     }
 
-    /** SIGKILL of all, and a start of all: their sessions are gone. */
+    /** Returns a fault that kills all members with SIGKILL and restarts them, which ends all client sessions. */
     static MemberFault killAll() {
         return new MemberFault() {
             @Override
@@ -127,7 +133,10 @@ public interface MemberFault {
         };
     }
 
-    /** One member more goes over to another program, as an administrator would do it: those that do not lead come first. */
+    /**
+     * Returns a step of a rolling upgrade: each injection restarts one more member with the given program, followers
+     * first.
+     */
     static MemberFault upgrade(final Program program) {
         return new MemberFault() {
             private final Set<Integer> done = new HashSet<>();
@@ -149,17 +158,20 @@ public interface MemberFault {
         };
     }
 
-    /** The leader is cut off from the other members, and still reached by all clients. */
+    /** Returns a fault that partitions the leader from the other members, while clients can still reach it. */
     static MemberFault partition(final MemberNet net) {
         return cut(net, net::partition);
     }
 
-    /** The leader's machine is reached by nobody, and reaches nobody. */
+    /** Returns a fault that cuts the leader off from both members and clients. */
     static MemberFault isolation(final MemberNet net) {
         return cut(net, net::isolate);
     }
 
-    /** The disk of one member fills up; it is started again once there is room. */
+    /**
+     * Returns a fault that fills a member's disk until {@code freeBytes} remain. The repair frees the space and
+     * restarts the member.
+     */
     static MemberFault fillDisk(final int member, final long freeBytes) {
         return new MemberFault() {
             @Override

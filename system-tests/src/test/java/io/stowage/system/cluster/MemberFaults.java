@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A cluster under a fleet's load whose members are done harm to, again and again. After each fault and after its repair no chunk may have
- * promised more than it has, nor count less than lies there; in the end the server must count what the extent managers' tables say, byte
- * for byte, and all members must have the same history and the same state.
+ * Repeatedly injects a {@link MemberFault} into a cluster that serves chunks and extent managers. After each fault and
+ * each repair, no chunk may be overcommitted or have less space accounted than it stores. At the end the accounting
+ * must match the extent managers' tables exactly, and all members must have the same history and state.
  */
 public final class MemberFaults {
     private static final int CHUNKS = 12;
@@ -42,15 +42,15 @@ public final class MemberFaults {
     }
 
     /**
-     * What was seen.
+     * The results of a run.
      *
-     * @param answers        requests for space that were answered.
-     * @param refused        requests, or items of them, for which there was no space.
-     * @param frees          extents given back.
-     * @param unknown        requests for space whose outcome stayed unknown until a report.
-     * @param leaderChanges  after which another member led.
-     * @param checks         looks at all chunks, at each of which nothing was promised twice or forgotten.
-     * @param withoutService time from a fault to the next answer.
+     * @param answers the number of allocation requests that got a reply.
+     * @param refused the number of requests or items refused for lack of space.
+     * @param frees the number of extents freed.
+     * @param unknown the number of allocation requests whose outcome was unknown until a space report.
+     * @param leaderChanges the number of faults that caused a failover.
+     * @param checks the number of times that all chunks were checked for overcommitted or undercounted space.
+     * @param withoutService the time from each fault to the next reply.
      */
     public record Counts(
             int strikes,
@@ -120,7 +120,7 @@ public final class MemberFaults {
         final long struckNs = System.nanoTime();
         fault.strike(members, leader);
         final long before = fleet.answers() + inFlight;
-        // What was in flight may be answered yet; one more was sent after the fault.
+        // Requests in flight may still be answered. One reply more must be to a request sent after the fault.
         fleet.work("no service after the fault", () -> fleet.answers() > before);
         final long lastedNs = System.nanoTime() - struckNs;
 

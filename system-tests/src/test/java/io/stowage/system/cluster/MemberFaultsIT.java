@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A cluster whose members are killed, cut off or out of disk forgets nothing, and promises nothing twice. */
+/**
+ * Tests that a cluster loses no reservation and grants no space twice when members are killed, partitioned or out of
+ * disk space.
+ */
 @Tag("long")
 @Timeout(900)
 class MemberFaultsIT {
@@ -26,7 +29,7 @@ class MemberFaultsIT {
 
     private static final int FULL = 2;
     private static final long DISK_BYTES = 256 << 20;
-    /** Less than the journal wants to be free. */
+    /** Below the journal's minimum of free disk space. */
     private static final long FREE_BYTES = 256 << 10;
 
     @TempDir
@@ -34,7 +37,7 @@ class MemberFaultsIT {
 
     @Test
     void shouldServeOnWithoutAFollower() {
-        // Nobody may take the leader for dead because the machine is slow.
+        // A long timeout, so that a slow machine does not cause an election.
         try (MemberFleet members = new MemberFleet(scratch, "cluster.election-timeout=10s")) {
             final MemberFaults.Counts counts = run(members, MemberFault.killFollower());
 
@@ -104,7 +107,10 @@ class MemberFaultsIT {
         }
     }
 
-    /** At {@code journal.sync = process}: what this member had not written is gone from it, and comes back from the others. */
+    /**
+     * With {@code journal.sync = process}, the member loses its unflushed writes and must recover them from the other
+     * members.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"ext4", "xfs"})
     void shouldTakeAMemberBackThatHasLostItsPower(final String type) throws Exception {

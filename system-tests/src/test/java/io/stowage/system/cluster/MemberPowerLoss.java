@@ -5,7 +5,8 @@ import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.ServerProcess;
 
 /**
- * The machine of one member loses its power, and what was not forced there is gone; the others go on. It must catch up by itself.
+ * A power loss of one member, which discards its unflushed writes while the others keep running. After its restart the
+ * member must catch up by itself.
  */
 public final class MemberPowerLoss implements MemberFault {
 
@@ -40,7 +41,8 @@ public final class MemberPowerLoss implements MemberFault {
     public boolean isRepaired(final MemberFleet members) {
         final ServerProcess process = members.process(member);
         if (process.isAlive()) {
-            // The others take it for one of theirs for a while yet, whether or not it has come back.
+            // Check its output too, because the other members report it as active for a while even if it has not
+            // restarted.
             return process.said().stream().anyMatch(line -> line.contains(STARTED)) && members.isCaughtUp(member);
         }
         throw new AssertionError("the member ended: " + process.output());

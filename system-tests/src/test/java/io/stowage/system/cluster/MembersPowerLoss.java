@@ -13,9 +13,9 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * All members of a cluster at {@code journal.sync = batch} lose their power at the same moment, under load, again and again: the file
- * system of all their folders is shut down, and what was not forced is gone. Every reservation that was acknowledged until the moment
- * before must be there when they have started again, and of what was not answered a first part.
+ * Repeatedly cuts the power of all members at once, under load and with {@code journal.sync = batch}. The file system
+ * with their data directories is shut down, which discards unflushed writes. After each restart the cluster must hold
+ * every acknowledged reservation, plus a prefix of the unanswered ones.
  */
 public final class MembersPowerLoss {
     private static final int ANSWERS_MIN = 50;
@@ -31,7 +31,7 @@ public final class MembersPowerLoss {
     private long unanswered;
     private long done;
 
-    /** To be run once. */
+    /** Prepares a single run with the given number of power losses. */
     public MembersPowerLoss(
             final LoopFileSystem disk, final int losses, final long seed, final Consumer<String> progress) {
         this.disk = disk;
@@ -41,10 +41,11 @@ public final class MembersPowerLoss {
     }
 
     /**
-     * What was seen.
+     * The results of a run.
      *
-     * @param acknowledged requests; none of them was lost.
-     * @param unanswered   requests at the moment of a loss.
+     * @param acknowledged the number of acknowledged requests, none of which was lost.
+     * @param unanswered the number of requests in flight at a power loss.
+     * @param done the number of unanswered requests that had been applied.
      */
     public record Counts(int losses, long acknowledged, long unanswered, long done) {
         @Override

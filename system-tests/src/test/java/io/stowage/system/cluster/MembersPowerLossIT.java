@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A cluster at {@code journal.sync = batch} of which all members lose their power at once forgets nothing that it has acknowledged. */
+/**
+ * Tests that a cluster with {@code journal.sync = batch} keeps every acknowledged command when all members lose power
+ * at once.
+ */
 @Tag("long")
 public class MembersPowerLossIT {
     public static final long DISK_BYTES = 2L << 30;

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** A member that was killed is called silent wherever one asks: beside a follower, which does not know it, and from afar. */
+/**
+ * Tests that a killed member is reported as unresponsive, both over the network and through the data directory of a
+ * follower, which has no direct knowledge of it.
+ */
 @Timeout(600)
 class MissingMemberIT {
     @TempDir
@@ -49,7 +52,7 @@ class MissingMemberIT {
             // when
             fleet.process(leader).kill();
 
-            // then: it hears nobody, and says so once it has missed the leader
+            // then: the last member reaches no other, and reports that once the leader has timed out
             Cli.Result status = Cli.run("cluster", "status", "--json", "--dir", beside);
             while (status.status() != ExitCode.FAILED) {
                 status = Cli.run("cluster", "status", "--json", "--dir", beside);

@@ -16,9 +16,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A member list moves the leader to another machine while a client goes on: the old one stops by itself, the others find the new one by
- * the list alone, for the names that their machines know stay as they were. Machines are loopback addresses; only the clients' names,
- * which no list changes, are pointed to the new one in the end.
+ * Tests moving the leader to another machine through the member list, under load. The old process must exit by itself.
+ * The other members must find the new machine from the list alone, because their hosts file does not change.
+ *
+ * <p>Machines are loopback addresses. Only the clients' hosts file is updated, because the member list does not affect
+ * clients.
  */
 @Tag("long")
 class MoveMemberIT {
@@ -110,7 +112,10 @@ class MoveMemberIT {
         load.untilCaughtUp(moved);
     }
 
-    /** The other follower, or the leader, is killed: nothing is acknowledged without the new one. Then it finds the new one again. */
+    /**
+     * Kills another member, so that the majority depends on the moved one. Then restarts the killed member, which must
+     * find the moved one again.
+     */
     private static void needTheNewOne(final MemberFleet fleet, final ClusterLoad load, final int moved) {
         final int other = (moved + 1) % MemberFleet.MEMBERS;
         fleet.process(other).kill();

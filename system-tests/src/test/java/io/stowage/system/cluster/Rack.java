@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** The chunks of some racks, which keep alive in datagrams as those of a fleet do; as a program of its own they can be killed. */
+/**
+ * Simulates racks of chunks that send keepalives by datagrams. A rack can also run as a separate process, so that a
+ * test can kill it.
+ */
 final class Rack {
     static final int NODES = 5;
     static final int CHUNKS_PER_NODE = 4;
@@ -22,7 +25,7 @@ final class Rack {
     private static final long CAPACITY_BYTES = 1L << 40;
     private static final int FIRST_PORT = 10_201;
 
-    /** Longer than any test. */
+    /** How long the process runs unless it is killed: longer than any test. */
     private static final Duration LIFE = Duration.ofMinutes(15);
 
     private Rack() {}
@@ -42,7 +45,9 @@ final class Rack {
         }
     }
 
-    /** The first rack, and how many. */
+    /**
+     * Starts the chunks of {@code racks} consecutive racks in this process, beginning with rack number {@code first}.
+     */
     static LivingChunks start(final String channel, final byte[] secret, final int first, final int racks) {
         return new LivingChunks(IntStream.range(first * CHUNKS, (first + racks) * CHUNKS)
                 .mapToObj(index -> chunk(channel, secret, index))

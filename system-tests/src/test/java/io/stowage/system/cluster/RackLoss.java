@@ -27,8 +27,9 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Two hundred chunks in ten racks and sixteen extent managers at work with a cluster of three members; then one rack is killed. All that it had is rebuilt elsewhere,
- * no chunk ever runs more repositions than it may, and in the end the server counts what the tables hold.
+ * Kills one of ten racks in a setup with 200 chunks, 16 extent managers and three members, under load. All its segments
+ * must be rebuilt elsewhere, no chunk may exceed its limit of concurrent copies, and the final accounting must match
+ * the extent managers' tables.
  */
 final class RackLoss {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
@@ -55,11 +56,11 @@ final class RackLoss {
     }
 
     /**
-     * What was seen.
+     * The results of a run.
      *
-     * @param tookNs    from the news that the first chunk is lost to the end of the last copy.
-     * @param boundNs   that the copies take if no slot is idle for a moment.
-     * @param mostSlots that were held at a chunk, as often as that was looked at.
+     * @param tookNs the time from the first lost-chunk event to the end of the last copy.
+     * @param boundNs the time that the copies would take if no slot were ever idle.
+     * @param mostSlots the highest number of slots in use on one chunk, over all samples.
      */
     record Counts(long rebuilt, long tookNs, long boundNs, int mostSlots) {
         @Override
@@ -179,7 +180,10 @@ final class RackLoss {
         }
     }
 
-    /** Nothing runs, nothing is reserved, and each chunk is counted what the tables have there. */
+    /**
+     * Stops the load, and asserts that no copy or reservation is left and that each chunk's segment count matches the
+     * extent managers' tables.
+     */
     private void settle(final Set<Integer> rack) {
         isUnderLoad = false;
         await("not every request was answered", () -> ems.stream().allMatch(RebuildingEm::isSettled));
@@ -192,7 +196,7 @@ final class RackLoss {
                     .mapToLong(RecoveryRow::repositions)
                     .sum();
             require(running == 0, running + " repositions still hold slots");
-            // One by one: the channels of these members are too small for all at once.
+            // Query chunk by chunk, because a reply for all chunks would not fit these members' channels.
             operator.chunks()
                     .forEach(chunk -> operator.space(chunk.chunk()).forEach(row -> {
                         require(row.thickPending() + row.thickRx() == 0, "something is still reserved: " + row);
@@ -232,7 +236,10 @@ final class RackLoss {
         }
     }
 
-    /** Looks at the slots of all chunks again and again, in a thread of its own: a member that dies keeps an answer back. */
+    /**
+     * Samples the slots in use on all chunks until the run ends. Runs on its own thread, because a query blocks during
+     * a failover.
+     */
     private void watch() {
         while (!isOver) {
             try (BlockingOperator operator = operator()) {
@@ -241,7 +248,7 @@ final class RackLoss {
                     TimeUnit.MILLISECONDS.sleep(LOOK_INTERVAL_MS);
                 }
             } catch (final StowageException leaderDied) {
-                // The next one answers.
+                // Reconnect to the next leader.
             } catch (final InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;

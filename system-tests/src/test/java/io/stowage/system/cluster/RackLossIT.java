@@ -9,7 +9,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A rack of a real fleet is killed under load, and everything is redundant again; so it is when the leader dies in the middle. */
+/**
+ * Tests that redundancy is restored after a rack of chunks is killed under load, even if the leader is killed during
+ * the rebuild.
+ */
 @Tag("long")
 class RackLossIT {
     @TempDir

@@ -26,14 +26,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import org.agrona.DirectBuffer;
 
-/** An extent manager with a table of extents of three replicas, which rebuilds what lost chunks had. A copy takes a fixed time. */
+/**
+ * A test extent manager that keeps a table of three-replica extents and rebuilds the segments of lost chunks. Copies
+ * are simulated and take a fixed time.
+ */
 final class RebuildingEm implements ExtentListener, AutoCloseable {
     private static final int SPACE_CLASS = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
     private static final int REPLICAS = 3;
     private static final int EXTENTS_AT_ONCE = 10;
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Between two extents that come and two that go, while the fleet is under load. */
+    /** The interval at which one extent is allocated and one freed under load. */
     private static final long LOAD_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** An extent: which chunk has each replica, and under which version it was reserved. */
@@ -43,7 +46,7 @@ final class RebuildingEm implements ExtentListener, AutoCloseable {
         private boolean isBeingRebuilt;
     }
 
-    /** A copy that ends at a time. */
+    /** A simulated copy and its completion time. */
     private record Copy(Reposition reposition, long endNs) {}
 
     private final ExtentManagerClient client;
@@ -57,7 +60,10 @@ final class RebuildingEm implements ExtentListener, AutoCloseable {
     private int asked;
     private int wanted;
 
-    /** Only the doomed chunks may be lost. */
+    /**
+     * Starts to connect. {@code doomed} lists the chunks that the test will kill; the loss of any other chunk fails the
+     * test.
+     */
     RebuildingEm(final SessionContext session, final Set<Integer> doomed, final long copyNs) {
         this.doomed = doomed;
         this.copyNs = copyNs;
@@ -67,7 +73,9 @@ final class RebuildingEm implements ExtentListener, AutoCloseable {
                 .listener(this));
     }
 
-    /** Allocates until it has so many extents; true once it has them. */
+    /**
+     * Requests another batch of extents if needed to reach {@code count}. Returns true once the table has that many.
+     */
     boolean fill(final int count) {
         wanted = count;
         if (client.isReady() && extents.size() + asked < count) {
@@ -82,14 +90,14 @@ final class RebuildingEm implements ExtentListener, AutoCloseable {
         }
     }
 
-    /** One extent comes and one goes, now and then. */
+    /** Allocates one extent and frees the oldest, at most once per load interval. */
     void load() {
         if (!client.isReady() || System.nanoTime() - loadDueNs < 0) {
             return;
         }
         loadDueNs = System.nanoTime() + LOAD_INTERVAL_NS;
         allocate(1);
-        // While no leader answers, nothing comes, and so nothing goes.
+        // Free only surplus extents, so that the table does not shrink while there is no leader.
         if (extents.size() > wanted && !extents.getFirst().isBeingRebuilt) {
             final Extent oldest = extents.removeFirst();
             for (int i = 0; i < REPLICAS; i++) {
@@ -109,7 +117,8 @@ final class RebuildingEm implements ExtentListener, AutoCloseable {
 
     int poll() {
         final int work = client.poll();
-        // Such a one comes back and gets new segments, which would be rebuilt without end.
+        // A live chunk that was declared lost would reconnect and get new segments, which this class would rebuild
+        // forever.
         if (!doomed.containsAll(lost)) {
             throw new AssertionError("living chunks were taken for lost: "
                     + lost.stream()
@@ -161,7 +170,10 @@ final class RebuildingEm implements ExtentListener, AutoCloseable {
         }
     }
 
-    /** One replica after the other, so that the second keeps away from where the first went. */
+    /**
+     * Queues the rebuild of one lost replica of an extent, if any. Replicas are rebuilt one at a time, so that the
+     * second is placed apart from the first.
+     */
     private void rebuild(final Extent extent) {
         int missing = -1;
         int alive = 0;
@@ -205,7 +217,7 @@ final class RebuildingEm implements ExtentListener, AutoCloseable {
         rebuild(extent);
     }
 
-    /** Replicas on chunks that are lost. */
+    /** Returns the number of replicas on chunks that are known to be lost. */
     long missing() {
         return extents.stream()
                 .flatMapToInt(extent -> Arrays.stream(extent.chunks))
@@ -213,7 +225,7 @@ final class RebuildingEm implements ExtentListener, AutoCloseable {
                 .count();
     }
 
-    /** Replicas on some chunks, whether or not it is known that they are lost. */
+    /** Returns the number of replicas on the given chunks, whether or not they are known to be lost. */
     long on(final Set<Integer> chunks) {
         return extents.stream()
                 .flatMapToInt(extent -> Arrays.stream(extent.chunks))

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A member whose machine is lost is replaced by another machine under its name, while a client goes on. Machines are loopback
- * addresses, and their names are those of a hosts file that the members read.
+ * Tests replacing a lost member with a new machine of the same host name, under load. Machines are loopback addresses,
+ * and the members resolve names from a hosts file.
  */
 @Tag("long")
 class ReplaceMemberIT {

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster whose members are all lost goes on from a backup, as far as that reached. */
+/**
+ * Tests that a cluster that has lost all members restarts from a backup, with everything acknowledged before that
+ * backup.
+ */
 @Tag("long")
 class RestoreBackupIT {
     private static final int SOME = 600;
@@ -40,7 +43,7 @@ class RestoreBackupIT {
             load.answers(SOME);
             load.reconcile();
 
-            // The second run brings the first up to date, and nothing was acknowledged since it began.
+            // The second backup updates the first. Nothing is acknowledged after it starts, so it is complete.
             final ServerProcess late = backup(fleet, backup);
             assertThat(late.awaitExit()).as("%s", late.output()).isZero();
             System.out.println(String.join("\n", early.output()) + '\n' + String.join("\n", late.output()));
@@ -48,7 +51,7 @@ class RestoreBackupIT {
             startAllFrom(fleet, backup);
             load.reconcileAgain();
 
-            // The folder of a member is as good, also one that was killed.
+            // A member's data directory also works as a backup, even if the member was killed.
             final Path lastOne = scratch.resolve("last");
             final int leader = fleet.awaitLeader();
             for (int member = 0; member < MemberFleet.MEMBERS; member++) {

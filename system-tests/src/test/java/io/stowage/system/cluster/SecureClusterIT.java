@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three members from {@code init --tls}, operated with the generated operator's directory alone. */
+/**
+ * Tests that three members created by {@code init --tls} can be operated, backed up and restored with only the
+ * generated operator directory as credentials.
+ */
 @Tag("slow")
 @Timeout(900)
 class SecureClusterIT {
@@ -134,7 +137,10 @@ class SecureClusterIT {
         }
     }
 
-    /** Waits until both agree, since a busy machine may let a member miss one question. */
+    /**
+     * Runs a command over TLS and over Aeron, asserts that the results agree, and returns the TLS result. Retries,
+     * because a member on a busy machine may miss a status query.
+     */
     private Cli.Result same(final MemberFleet fleet, final String... words) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
         while (true) {
@@ -147,7 +153,10 @@ class SecureClusterIT {
         }
     }
 
-    /** Masks the values that change between two calls: log position, lag, free space and flush latency. Both must know them. */
+    /**
+     * Masks the values that change between two calls: log position, lag, free space and flush latency. Missing values
+     * are not masked, so they show as a difference.
+     */
     private static String comparable(final Cli.Result result) {
         return result.toString()
                 .replaceAll(" +", " ")

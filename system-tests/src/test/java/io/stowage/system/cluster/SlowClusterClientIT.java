@@ -19,10 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A client of a cluster that asks and never listens loses its session; nobody else notices. */
+/**
+ * Tests that a cluster closes the session of a client that never reads its replies, and keeps serving other clients.
+ */
 @Tag("long")
 class SlowClusterClientIT {
-    /** Their replies are many times what may wait for a client. */
+    /** Enough queries for their replies to overflow the client's reply queue many times. */
     private static final int QUERIES = 4_000;
 
     private static final int QUERIES_BETWEEN = 100;

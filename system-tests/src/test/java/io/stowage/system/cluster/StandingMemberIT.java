@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A member that stands still for longer than its own media driver waits for its clients cannot go on. It says so, and ends with a status that
- * has its unit start it again.
+ * Tests a member that stalls for longer than its media driver's liveness timeout. It cannot continue, so it must print
+ * the reason and exit with a status that makes systemd restart it.
  */
 @Tag("long")
 @Timeout(600)

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Three processes whose disks become slow, hang, or run short of space. */
+/**
+ * Tests members whose disks are slow, hung or nearly full: a leader must transfer leadership, and a member whose disk
+ * hangs for too long must exit and name the cause.
+ */
 @Timeout(600)
 class UnfitLeaderIT {
     private static final long BEYOND_LIVENESS_MICROS = TimeUnit.SECONDS.toMicros(13);
@@ -75,7 +78,7 @@ class UnfitLeaderIT {
     }
 
     private static int hangFollower(final MemberFleet fleet) throws IOException {
-        // From then on, ticks keep the archive writing.
+        // Once the feature level has risen, ticks keep the archive writing.
         fleet.awaitLevel(true);
         final int follower = (fleet.awaitLeader() + 1) % MemberFleet.MEMBERS;
         Files.createFile(fleet.directory(follower).resolve("hung"));
@@ -110,7 +113,10 @@ class UnfitLeaderIT {
                 .asLong(0);
     }
 
-    /** Gives the leader's disk a fault, and returns that member. */
+    /**
+     * Injects a disk fault into the leader, and asserts that it transfers leadership and that {@code health} reports
+     * the finding. Returns the former leader's ID.
+     */
     private static int assertHandOver(
             final MemberFleet fleet, final String fault, final String code, final String reason) throws IOException {
         final int leader = fleet.awaitLeader();

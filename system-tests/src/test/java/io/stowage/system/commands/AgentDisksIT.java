@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** A node whose disks are gone, come back, and are replaced: each chunk is known by what is written on its disk. */
+/**
+ * Tests an agent whose disks disappear, return and are replaced. Each chunk is recognised by the identity stored on its
+ * disk.
+ */
 @Timeout(300)
 @Tag("slow")
 class AgentDisksIT {
@@ -45,27 +48,27 @@ class AgentDisksIT {
             final Thread agent = agent(ended, port);
             awaitHealth(server, port, Map.of(0, "HEALTHY", 1, "HEALTHY")::equals);
 
-            // when its disk is gone
+            // when the first disk disappears
             final Path away = directory.resolve("away");
             Files.move(first, away, StandardCopyOption.ATOMIC_MOVE);
 
-            // then it is lost without any wait, and named
+            // then its chunk is LOST at once, and the health report names it
             awaitHealth(server, port, Map.of(0, "LOST", 1, "HEALTHY")::equals);
             assertThat(server.run("health").out())
                     .contains("DISK_GONE", "(here:" + port + "): there is no directory " + first);
 
-            // when it comes back
+            // when the disk returns
             Files.move(away, first, StandardCopyOption.ATOMIC_MOVE);
 
-            // then it is the chunk that it was
+            // then the same chunk is healthy again
             awaitHealth(server, port, Map.of(0, "HEALTHY", 1, "HEALTHY")::equals);
             assertThat(server.run("health").out()).doesNotContain("DISK_GONE");
 
-            // when an empty one is there in its place
+            // when an empty disk replaces it
             Files.move(first, away, StandardCopyOption.ATOMIC_MOVE);
             Files.createDirectory(first);
 
-            // then that is a new chunk
+            // then the empty disk becomes a new chunk
             awaitHealth(server, port, Map.of(0, "LOST", 1, "HEALTHY", 2, "HEALTHY")::equals);
             assertThat(server.run("health").out()).contains(first + " is on an empty disk");
 
@@ -93,7 +96,7 @@ class AgentDisksIT {
         }
     }
 
-    /** In a process of its own, for the signal. */
+    /** The agent runs as a separate process, so that it can be sent SIGHUP. */
     @Test
     void shouldTakeUpNewDisksWithoutARestart() throws IOException, InterruptedException {
         final int port = FreePorts.inARow(4);
@@ -132,7 +135,7 @@ class AgentDisksIT {
         }
     }
 
-    /** Whoever tries things out makes a new server now and then, and keeps the agent's directory. */
+    /** A user who evaluates Stowage may create a new server several times and keep the agent's directory. */
     @Test
     void shouldServeANewClusterWithDisksThatHaveNoData() throws InterruptedException {
         final int port = FreePorts.inARow(4);
@@ -172,7 +175,10 @@ class AgentDisksIT {
         return agent;
     }
 
-    /** Waits for what is expected of the chunks, by the distance of their ports from the first. */
+    /**
+     * Waits until the chunks' health satisfies the predicate. The map's key is each chunk's port minus
+     * {@code firstPort}.
+     */
     private static void awaitHealth(
             final TestServer server, final int firstPort, final Predicate<Map<Integer, String>> expected) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An agent that is refused or cut off for a cause that passes serves once it has passed, and says so. */
+/** Tests that an agent recovers by itself from a temporary refusal or disconnection, and logs it. */
 @Timeout(600)
 @Tag("slow")
 class AgentIT {
@@ -64,7 +64,7 @@ class AgentIT {
         }
     }
 
-    /** Secrets are changed on thousands of nodes: none of them is started again for it. */
+    /** Rotating secrets must not require restarting the agents on thousands of nodes. */
     @Test
     void shouldTakeNewSecretsWithoutARestart() throws IOException {
         final Path there = scratch.resolve("server");

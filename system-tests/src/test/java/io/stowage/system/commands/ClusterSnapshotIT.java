@@ -42,7 +42,10 @@ class ClusterSnapshotIT {
         }
     }
 
-    /** On a busy machine the member may answer too late, and an operator tries again. */
+    /**
+     * Runs {@code cluster snapshot} and returns its output. Retries as an operator would, because the command may time
+     * out on a busy machine.
+     */
     private static String snapshot(final String directory) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.getLong("tests.patience", 120));
         Cli.Result result;

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** A cluster to try out: one command runs it, others look at it, and a member that dies comes back. */
+/**
+ * Tests {@code cluster up}: it runs a local trial cluster that other commands can query, and restarts a member that
+ * dies.
+ */
 @Timeout(600)
 class ClusterUpIT {
     private static final int MEMBERS = 3;
@@ -89,7 +92,7 @@ class ClusterUpIT {
                 Integer.toString(port),
                 "-D",
                 "server.idle=BACKOFF",
-                // Nobody may take the leader for dead because the machine is slow.
+                // A long timeout, so that a slow machine does not cause an election.
                 "-D",
                 "cluster.election-timeout=10s");
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** What a start makes of a journal that a killed server left and a disk changed. */
+/** Tests how a server starts from a journal that was corrupted on disk after a kill. */
 @Timeout(300)
 @Tag("slow")
 class DamagedJournalIT {
@@ -30,7 +30,7 @@ class DamagedJournalIT {
     @TempDir
     private Path directory;
 
-    /** A server that took three nodes, one after the other, and was killed. */
+    /** Creates the journal: starts a server, registers three nodes one by one, and kills it. */
     @BeforeEach
     void killServer() {
         try (ServerProcess server = serve()) {
@@ -72,7 +72,7 @@ class DamagedJournalIT {
             said = server.output();
         }
 
-        // then: one line, and nothing was changed
+        // then: one error line, and the journal is unchanged
         assertThat(said.stream().filter(line -> line.startsWith("stowage: ")))
                 .singleElement()
                 .asString()
@@ -81,7 +81,7 @@ class DamagedJournalIT {
         flip(cycle, at);
         assertThat(head(cycle)).isEqualTo(before);
 
-        // and: verify says the same while the byte is wrong, and all is well once it is right again
+        // and: journal verify passes with the byte restored, and reports the same damage with it flipped
         assertThat(verified(0).get("ok").booleanValue()).isTrue();
         flip(cycle, at);
         final JsonNode damaged = verified(ExitCode.FAILED);
@@ -91,7 +91,7 @@ class DamagedJournalIT {
 
     @Test
     void shouldCutATornTailAndSaySo() throws IOException {
-        // given: the last batch is not whole
+        // given: the last batch is damaged, as by a torn write
         final long position = verified(0).get("lastPosition").longValue();
         final Path cycle = cycle();
         final byte[] bytes = head(cycle);
@@ -139,7 +139,7 @@ class DamagedJournalIT {
         }
     }
 
-    /** The entries are at the beginning of the file; what follows was set aside for more. */
+    /** Returns the first MiB of a journal file, which holds the entries. The rest is preallocated space. */
     private static byte[] head(final Path file) throws IOException {
         final ByteBuffer bytes = ByteBuffer.allocate(HEAD_BYTES);
         try (FileChannel channel = FileChannel.open(file)) {

@@ -69,7 +69,7 @@ class DemoIT {
         assertThat(json.get("underCounted").longValue()).isZero();
         assertThat(json.get("journalBytes").longValue()).isPositive();
         assertThat(json.get("replayMatches").booleanValue()).isTrue();
-        // The journal that was kept gives that hash, whoever replays it.
+        // An independent replay of the kept journal gives the same state hash.
         try (Engine engine = new Engine(Limits.defaults())) {
             JournalReplay.run(kept, engine);
             assertThat(json.get("stateHash").stringValue())

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that no other one has taken in yet is not called a follower: whoever counted on it would stop the next one too early. */
+/**
+ * Tests that a member that has not joined the cluster yet is reported as JOINING. If it appeared as a follower, an
+ * operator would stop the next member too early.
+ */
 @Timeout(120)
 @Tag("slow")
 class JoiningMemberIT {

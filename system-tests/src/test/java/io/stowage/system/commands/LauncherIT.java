@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script that starts the command, and how it finds a Java. */
+/** Tests the {@code stowage} launcher script, including its search for a JDK and its class cache. */
 @Timeout(240)
 class LauncherIT {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
@@ -89,7 +89,7 @@ class LauncherIT {
     void shouldReadNamesInUtf8WhereNoLocaleIsSet() throws Exception {
         assumeTrue(Files.isDirectory(ROOT.resolve("tools/target/lib")), "the libraries are copied by 'package'");
 
-        // The shell makes the name: this machine's own locale may not know it.
+        // The shell produces the non-ASCII name, because this JVM's locale may be unable to encode it.
         final Result ended = run(
                 scratch,
                 Map.of("LC_ALL", "C", "STOWAGE", ROOT.resolve("stowage").toString()),
@@ -100,7 +100,7 @@ class LauncherIT {
         assertThat(ended.out()).contains(" Z\u00FCrich ");
     }
 
-    /** Of what is installed: the launcher, and the folder with its libraries. */
+    /** Lays out the launcher and its libraries as an installation does, and returns the launcher's path. */
     private Path install() throws IOException {
         final Path lib = Files.createDirectories(scratch.resolve("installed/lib"));
         try (Stream<Path> jars = Files.list(ROOT.resolve("tools/target/lib"))) {
@@ -130,13 +130,13 @@ class LauncherIT {
             assertThat(running.clusterId()).isNotEmpty();
             final String[] status = {installed, "status", "--json", "--timeout", "60", "--dir", server.toString()};
 
-            // Where the loaded classes cannot be recorded, the command runs without.
+            // If the loaded classes cannot be recorded, the command runs without a cache.
             final List<String> onAFullDisk = new ArrayList<>(List.of("sh", "-c", "ulimit -f 8000; exec \"$@\"", "sh"));
             onAFullDisk.addAll(List.of(status));
             assertRuns(softly, "a full disk", plain, onAFullDisk.toArray(String[]::new));
             assertRuns(softly, "recording without sharing", with(plain, "STOWAGE_OPTS", "-Xshare:off"), status);
 
-            // The first one notes what it loads, and says nothing of that.
+            // The first run records the classes that it loads, without printing anything about it.
             final Result first = run(scratch, plain, status);
             assertThat(first.err()).isEmpty();
             assertThat(Cli.parse(first.out()).get("cluster").stringValue()).isEqualTo(running.clusterId());
@@ -154,7 +154,7 @@ class LauncherIT {
             assertStartsWhateverTheCacheHolds(softly, installed, caches(caches).getFirst(), plain);
             softly.assertAll();
 
-            // Other libraries are another build, whose first command makes a cache of its own.
+            // A different set of libraries counts as a different build, which must not use this cache.
             Files.createSymbolicLink(lib.resolve("more.jar"), anyJar(lib));
             final Result third = run(scratch, logged, installed, "--version");
             assertThat(third.status()).isZero();
@@ -194,7 +194,7 @@ class LauncherIT {
             assertRuns(softly, damaged.getKey(), plain, version);
         }
 
-        // Unlike a read-only directory, this stops root too.
+        // A failing rm makes the cache undeletable even for root, unlike a read-only directory.
         final Path bin = Files.createDirectory(scratch.resolve("read-only"));
         assertThat(Files.writeString(bin.resolve("rm"), "#!/bin/sh\nexit 1\n")
                         .toFile()
@@ -313,7 +313,7 @@ class LauncherIT {
         assertThat(ended.out()).isEqualTo(told + "\n");
     }
 
-    /** The script finds its Java through the file beside it, so a finder that finds none stands for a machine without one. */
+    /** Simulates a machine without a suitable JDK by replacing the launcher's {@code find-jdk.sh} with a stub. */
     @Test
     void shouldSayInOneLineThatItNeedsAJdk() throws Exception {
         final Path copy = Files.copy(ROOT.resolve("stowage"), scratch.resolve("stowage"));

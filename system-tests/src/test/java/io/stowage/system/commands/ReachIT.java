@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who reaches a server that was started without a thought: by which addresses, and by which files. */
+/** Tests that a server's defaults are secure: the addresses that it listens on, and the permissions of its files. */
 @Timeout(600)
 @Tag("slow")
 class ReachIT {
-    /** Place of the local address, of the other one, and of the inode in a line of /proc/net/udp. */
+    /** The column indexes of the local address, the remote address and the inode in {@code /proc/net/udp}. */
     private static final int LOCAL = 1;
 
     private static final int REMOTE = 2;
@@ -92,7 +92,7 @@ class ReachIT {
                 .isIn(Files.readAllLines(scratch.resolve("secrets")));
     }
 
-    /** What 'ss -lunp' shows of a process. */
+    /** Returns the local addresses of a process's listening UDP and TCP sockets. */
     private static List<InetAddress> addresses(final long pid) throws IOException {
         final Set<String> own;
         try (Stream<Path> files = Files.list(Path.of("/proc/" + pid + "/fd"))) {
@@ -120,7 +120,7 @@ class ReachIT {
         }
     }
 
-    /** The kernel writes addresses in words of the machine, the lowest byte first. */
+    /** Parses a hexadecimal address from {@code /proc/net}, which consists of little-endian 32-bit words. */
     private static InetAddress address(final String words) throws IOException {
         final byte[] bytes = HexFormat.of().parseHex(words);
         for (int word = 0; word < bytes.length; word += Integer.BYTES) {

@@ -19,11 +19,11 @@ class SharedMemoryIT {
     @TempDir
     private Path scratch;
 
-    /** As containers have it, unless they are told otherwise. */
+    /** Containers have too little shared memory by default. */
     @Test
     @Tag("slow")
     void shouldSayThatSharedMemoryIsTooSmall() throws IOException {
-        // In a process of its own: what is mapped of the small disk goes with it.
+        // A separate process, so that its mappings of the small file system are released when it exits.
         try (SmallDisk shared = mountSharedMemory();
                 ServerProcess server = ServerProcess.start(
                         "serve",

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The first command on a new machine, as a process of its own. */
+/** Tests {@code stowage up}, the first command that a new user runs, as a separate process. */
 @Timeout(300)
 class UpIT {
     @TempDir

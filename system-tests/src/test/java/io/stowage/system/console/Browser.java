@@ -42,7 +42,7 @@ final class Browser implements AutoCloseable {
     private final Process driver;
     private String url = "";
 
-    /** Null where it is not installed, which it says. */
+    /** Starts a browser. Prints a notice and returns null if Chromium or chromedriver is not installed. */
     static @Nullable Browser start(final Path directory) throws IOException {
         final Optional<Path> chromium = Subprocess.find("chromium");
         final Optional<Path> driver = Subprocess.find("chromedriver");
@@ -98,7 +98,7 @@ final class Browser implements AutoCloseable {
         }
     }
 
-    /** Loads it anew, also where it is shown already. */
+    /** Loads a URL, and reloads it if it is already open. */
     void open(final String address) {
         post("/url", Map.of("url", "about:blank"));
         post("/url", Map.of("url", address));
@@ -115,12 +115,12 @@ final class Browser implements AutoCloseable {
                         List.of(Map.of("name", "prefers-color-scheme", "value", isDark ? "dark" : "light"))));
     }
 
-    /** The body of a function; a promise that it returns is waited for. */
+    /** Runs JavaScript as a function body in the page and returns its result, waiting for it if it is a promise. */
     JsonNode run(final String script, final Object... arguments) {
         return post("/execute/sync", Map.of("script", script, "args", List.of(arguments)));
     }
 
-    /** As a person sees it; empty where there is no such element. */
+    /** Returns the visible text of the first matching element, or an empty string if there is none. */
     String text(final String selector) {
         return run("return document.querySelector(arguments[0])?.innerText ?? ''", selector)
                 .asString()
@@ -131,13 +131,13 @@ final class Browser implements AutoCloseable {
         Stage.await(() -> text(selector).contains(part), () -> selector + " lacks '" + part + "' in: " + text("body"));
     }
 
-    /** With the mouse, in its middle. */
+    /** Clicks the centre of the first matching element. */
     void click(final String selector) {
         final JsonNode found = post("/element", Map.of("using", "css selector", "value", selector));
         post("/element/" + found.values().iterator().next().asString() + "/click", Map.of());
     }
 
-    /** One key after the other, to whatever has the focus. */
+    /** Types the keys one by one into the focused element. */
     void press(final String keys) {
         final List<Object> steps = keys.chars()
                 .mapToObj(Character::toString)
@@ -147,7 +147,7 @@ final class Browser implements AutoCloseable {
         post("/actions", Map.of("actions", List.of(Map.of("type", "key", "id", "keyboard", "actions", steps))));
     }
 
-    /** What axe-core finds wrong with the page as it stands. */
+    /** Returns the accessibility violations that axe-core finds in the current page. */
     List<String> violations() {
         if (!run("return 'axe' in window").asBoolean()) {
             run(axeScript());
@@ -157,7 +157,7 @@ final class Browser implements AutoCloseable {
                     .then(found => found.violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html} ${node.failureSummary}`)))""").valueStream().map(JsonNode::asString).toList();
     }
 
-    /** Addresses that pages have asked for since the last call. */
+    /** Returns the URLs that pages have requested since the last call. */
     List<String> requests() {
         return log("performance")
                 .map(entry -> Cli.parse(entry).get("message"))
@@ -167,7 +167,10 @@ final class Browser implements AutoCloseable {
                 .toList();
     }
 
-    /** What pages have logged since the last call: errors of scripts, and what the content policy has refused. */
+    /**
+     * Returns the errors that pages have logged since the last call, such as script errors and Content Security Policy
+     * violations.
+     */
     List<String> complaints() {
         return log("browser").toList();
     }
@@ -178,7 +181,7 @@ final class Browser implements AutoCloseable {
                 .map(entry -> entry.get("message").asString());
     }
 
-    /** As PNG, of what the screen shows. */
+    /** Returns a PNG screenshot of the viewport. */
     byte[] picture() {
         return Base64.getDecoder()
                 .decode(devTools("Page.captureScreenshot", Map.of()).get("data").asString());

@@ -31,8 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The console of one server, by HTTP and in one browser. Five racks have two nodes of two chunks each. The last rack has lost its disks, a node
- * is in maintenance, and a request was refused. That rack and that node have names which HTML and a shell would read.
+ * Tests the web console of a single server, over plain HTTP and in a shared browser. The fixture has five racks, each
+ * with two nodes of two chunks. The last rack has lost its disks, one node is in maintenance, and one allocation was
+ * refused. The names of that rack and that node contain HTML and shell metacharacters, to test escaping.
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -79,7 +80,7 @@ class ConsoleIT {
         browser = Browser.start(directory.resolve("browser"));
     }
 
-    /** Of a report: thick segments of 1 GiB. */
+    /** Returns a space report row with the given number of thick 1 GiB segments. */
     static Map<String, Object> row(final int chunk, final int segments) {
         return Map.of(
                 "chunk",
@@ -407,7 +408,7 @@ class ConsoleIT {
         return page;
     }
 
-    /** Tabs on to what a screen reader calls so, and presses Enter. */
+    /** Presses Tab until the focused element's accessible name starts with {@code name}, and then presses Enter. */
     private static void choose(final Browser page, final String name) {
         for (int tabs = 0; !focus(page).startsWith(name); tabs++) {
             assertThat(tabs).as("tabs to %s", name).isLessThan(60);
@@ -428,7 +429,10 @@ class ConsoleIT {
         return Cli.parse(answer.substring(answer.indexOf("\r\n\r\n")));
     }
 
-    /** Head and body. The JDK's client lets nobody choose the host. */
+    /**
+     * Sends a GET request, and returns the raw response with its headers. Uses a socket, because the JDK's HTTP client
+     * does not allow setting the Host header.
+     */
     private String get(final String path, final String... headers) {
         final URI server = URI.create(stage.url());
         try (Socket socket = new Socket(server.getHost(), server.getPort())) {

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Stages clusters on real servers, and saves what the console shows in {@code target/console}. With {@code WRITE_REFERENCE=1} the manual's pictures
- * go to the manual.
+ * Sets up example clusters on real servers, and saves screenshots of the console in {@code target/console}. With
+ * {@code WRITE_REFERENCE=1}, the manual's screenshots are written to {@code docs/pictures}.
  */
 @Tag("long")
 @Timeout(900)
@@ -78,7 +78,9 @@ class ConsolePicturesIT {
         Pictures.save(browser(), WIDE, false, ".map", MANUAL.resolve("console-rebuild.png"));
     }
 
-    /** The names of the files do not tell what is wrong: that is for the page to do. */
+    /**
+     * The file names are neutral on purpose, so that a viewer must recognise each problem from the screenshot alone.
+     */
     @Test
     void shouldPictureTroubledClusters() throws IOException {
         loseRack();
@@ -178,7 +180,7 @@ class ConsolePicturesIT {
             System.out.println("visit " + visit + ": " + browser().run("""
                     return `verdict painted after ${Math.round(performance.getEntriesByName('first-contentful-paint')[0].startTime)} ms, `
                         + `first byte after ${Math.round(performance.getEntriesByType('navigation')[0].responseStart)} ms`""").asString());
-            // No visit is to find the look of the one before.
+            // Wait, so that the next visit is not served from the state that the server cached for this one.
             browser().open("about:blank");
             browser().run("return new Promise(later => setTimeout(later, 12000))");
         }
@@ -220,7 +222,7 @@ class ConsolePicturesIT {
         }
     }
 
-    /** Ends the one before. */
+    /** Closes the previous server, and starts a new one with six racks of five nodes. */
     private Stage site() {
         endSite();
         final Stage stage = keep(new Stage(directory.resolve("site-" + System.nanoTime()), 1_024));
@@ -234,7 +236,7 @@ class ConsolePicturesIT {
         return stage;
     }
 
-    /** Fills it, and opens its page. */
+    /** Starts a workload, fills the cluster to the given percentage, and opens the console. */
     private Workload work(final Stage stage, final int percent) {
         final Workload workload = keep(new Workload(stage));
         workload.allocate(

@@ -15,11 +15,13 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 
-/** Saves what a browser shows, with its 256 commonest colours: a third of the size. */
+/** Saves browser screenshots as PNG files with a 256-colour palette, which reduces them to a third of the size. */
 final class Pictures {
     private Pictures() {}
 
-    /** The page from its top to the end of an element. */
+    /**
+     * Saves a screenshot from the top of the page to the bottom of the element that the selector {@code last} matches.
+     */
     static void save(final Browser browser, final int width, final boolean isDark, final String last, final Path file)
             throws IOException {
         browser.screen(width, 900, isDark);
@@ -36,7 +38,8 @@ final class Pictures {
         final int[] palette = counts.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .mapToInt(Map.Entry::getKey)
-                // Of the rare ones, one of each shade: else the greys of the text leave no room for a red word.
+                // Keep only one rare colour per shade. Otherwise the greys of antialiased text would fill the palette
+                // and displace a rare red.
                 .filter(colour -> shades.add(colour & 0xF0F0F0) || counts.getOrDefault(colour, 0) > 300)
                 .limit(256)
                 .toArray();

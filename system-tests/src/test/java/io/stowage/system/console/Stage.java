@@ -25,7 +25,10 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import tools.jackson.databind.JsonNode;
 
-/** A server as {@code stowage serve} sets it up, on free ports of loopback, and a fleet that speaks to it in lines of a scenario. */
+/**
+ * An in-process server for console tests, configured as {@code stowage serve} does and listening on free loopback
+ * ports. Its nodes and chunks are simulated with scenario commands.
+ */
 final class Stage implements AutoCloseable {
     static final long GIB = 1L << 30;
     static final int FIRST_PORT = 10_201;
@@ -59,7 +62,7 @@ final class Stage implements AutoCloseable {
         Stream.of("space-rows", "staged-rows", "reservation-rows")
                 .forEach(name -> told.put("limits." + name, Integer.toString(8 * maxChunks)));
         final StandaloneServer.Context context = ServerSettings.context(Settings.load(null, told), directory);
-        // Whether the machine has several accounts must not decide what the page says.
+        // The page must not depend on how many user accounts the test machine has.
         context.sessions().accountsFile(directory.resolve("no-accounts"));
         server = StandaloneServer.launch(context);
         connection = ServerConnection.of(server, PATIENCE_NS);
@@ -77,12 +80,12 @@ final class Stage implements AutoCloseable {
         }
     }
 
-    /** As in {@code http://127.0.0.1:40123/}. */
+    /** Returns the console's URL, such as {@code http://127.0.0.1:40123/}. */
     String url() {
         return Objects.requireNonNull(server.adminUrl()) + '/';
     }
 
-    /** Sends a command of a scenario, with its fields by name and value, whatever becomes of it. */
+    /** Sends a scenario command and returns the reply, even a refusal. {@code fields} alternates names and values. */
     synchronized JsonNode ask(final String command, final Object... fields) {
         final Map<String, Object> line = new HashMap<>(Map.of("command", command));
         for (int i = 0; i < fields.length; i += 2) {
@@ -91,7 +94,7 @@ final class Stage implements AutoCloseable {
         return Cli.parse(runner.runLine(Json.line(line)));
     }
 
-    /** The same, of one that must succeed. */
+    /** Sends a scenario command like {@link #ask}, and asserts that it succeeds. */
     JsonNode tell(final String command, final Object... fields) {
         final JsonNode reply = ask(command, fields);
         assertThat(reply.get("result").asString()).as("%s", reply).isEqualTo("OK");
@@ -102,7 +105,10 @@ final class Stage implements AutoCloseable {
         tell("setConfig", "key", key, "value", value);
     }
 
-    /** Nodes and chunks get their ids in the order in which they are added, from 1. */
+    /**
+     * Registers a node and its chunks. Nodes and chunks get consecutive IDs from 1, in the order in which they are
+     * added.
+     */
     synchronized void addNode(
             final String name, final String zone, final String rack, final int chunks, final long chunkBytes) {
         final String ip = ip(++nodeCount);
@@ -120,7 +126,7 @@ final class Stage implements AutoCloseable {
         return "10.0." + node / 250 + '.' + (node % 250 + 1);
     }
 
-    /** Of all chunks that were not silenced. */
+    /** Sends a keepalive for every chunk, except those passed to {@link #silence}. */
     synchronized void keepAlive() {
         capacities.keySet().forEach(this::keepAlive);
     }
@@ -146,7 +152,7 @@ final class Stage implements AutoCloseable {
         return connection.newSession(role);
     }
 
-    /** A command of the command line, for this server. */
+    /** Runs a {@code stowage} command against this server. */
     Cli.Result run(final String... words) {
         return Cli.run(Stream.concat(Stream.of(words), Stream.of("--dir", directory.toString()))
                 .toArray(String[]::new));

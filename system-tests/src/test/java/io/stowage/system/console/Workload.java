@@ -24,7 +24,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a stage alive, on a thread of its own: its chunks, and the SDK's keeper with extents of three replicas. A copy takes a fixed time and moves no bytes. */
+/**
+ * Background activity for a {@link Stage}: a thread that sends the chunks' keepalives and polls a keeper with
+ * three-replica extents. Copies take a fixed time and move no data.
+ */
 final class Workload implements ExtentTable, Disks, AutoCloseable {
     static final long EXTENT_BYTES = 32 * Stage.GIB;
 
@@ -73,7 +76,7 @@ final class Workload implements ExtentTable, Disks, AutoCloseable {
         }
     }
 
-    /** The chunks go on. */
+    /** Closes the keeper. The chunks continue to send keepalives. */
     synchronized void stopExtentManager() {
         keeper.close();
     }

@@ -24,11 +24,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A seeded life of one storage daemon at a real engine. It restarts with and without a stored id, its disk is replaced, moved and lost, it probes peers, the
- * network loses and delays frames, and the server loses its state. All that it sends and reports is recorded, so that two daemons can be compared.
+ * Drives one chunk client through a seeded random scenario against a real engine, and records every frame and callback,
+ * so that the Java and C++ clients can be compared. The client restarts with and without a stored ID, its disk is
+ * replaced, moved and lost, it probes peers, the network drops and delays frames, and the server loses its state.
  */
 final class ChunkHistory implements Puppet, LocalEngine.Observer, AutoCloseable {
-    /** In the order of the C++ enum. */
+    /** The client's states, in the order of the C++ enum. */
     static final List<ChunkState> STATES = List.of(
             ChunkState.DISCONNECTED,
             ChunkState.REGISTER_NODE,
@@ -57,7 +58,7 @@ final class ChunkHistory implements Puppet, LocalEngine.Observer, AutoCloseable 
     private int port = 10_201;
     private boolean hasDirectory;
 
-    /** On the disk: chunk, node and port. */
+    /** The identity stored on the simulated disk: chunk ID, node and port. */
     private long[] identity = NO_IDENTITY;
 
     ChunkHistory(final long seed, final int level) {
@@ -99,7 +100,7 @@ final class ChunkHistory implements Puppet, LocalEngine.Observer, AutoCloseable 
     private void disturb(final Puppet daemon) {
         final int dice = random.nextInt(1_000);
         if (dice < 25) {
-            // It restarts, perhaps with another disk or at another address.
+            // Restart the daemon, sometimes with another disk or at another address.
             identity = dice < 5 ? NO_IDENTITY : identity;
             port += dice >= 5 && dice < 10 ? 1 : 0;
             node += dice >= 10 && dice < 13 ? 1 : 0;
@@ -112,7 +113,7 @@ final class ChunkHistory implements Puppet, LocalEngine.Observer, AutoCloseable 
         } else if (dice < 115) {
             daemon.call("findPeers");
         } else if (dice < 121) {
-            // It may be cut inside a character.
+            // The text may be long enough to be truncated inside a multi-byte character.
             daemon.call(
                     "diskGone", Numbers.ofBytes(("x".repeat(dice % 3) + "€".repeat(dice % 2 * 50)).getBytes(UTF_8)));
         } else if (dice < 125) {
@@ -160,7 +161,7 @@ final class ChunkHistory implements Puppet, LocalEngine.Observer, AutoCloseable 
         }
     }
 
-    /** A callback of the daemon. */
+    /** Handles and records a callback from the chunk client. */
     @Override
     public long[] call(final String word, final long... numbers) {
         if (word.equals("offer")) {

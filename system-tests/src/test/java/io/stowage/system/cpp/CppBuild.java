@@ -10,11 +10,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Builds the C++ libraries with CMake, and the example of an extent manager against an installed copy. Skips the tests where a tool is missing. */
+/**
+ * Builds the C++ libraries with CMake, and the example extent manager against an installed copy of them. Skips the test
+ * if a build tool is missing.
+ */
 record CppBuild(Path folder) {
     private static final Path SOURCES = Path.of("..", "cpp").toAbsolutePath();
 
-    /** {@code CXXFLAGS} count, as for sanitizers. */
+    /**
+     * Builds the targets, and fails on a compiler warning. Honours {@code CXXFLAGS}, for example to enable sanitizers.
+     */
     CppBuild make(final String... targets) throws IOException {
         Subprocess.assumeInstalled("cmake", "make", "c++");
         // Each library is one translation unit, so that the large headers are read once.

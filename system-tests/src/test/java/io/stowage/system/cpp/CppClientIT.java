@@ -44,7 +44,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The C++ client of storage daemons: beside that of the Java SDK, and as the example daemon at a server and a cluster of this build. */
+/**
+ * Tests the C++ client for storage daemons: compares it with the Java SDK, and runs its example daemon against a server
+ * and a cluster of this build.
+ */
 @Timeout(600)
 @Tag("slow")
 class CppClientIT {
@@ -93,7 +96,7 @@ class CppClientIT {
         final Set<String> seen = new TreeSet<>();
         final int least = Boolean.getBoolean("tests.long") ? 200 : 8;
         for (long seed = 1; seed <= least || (seed <= 60 && !seen.containsAll(wanted)); seed++) {
-            // given: up to level 2, a server knows chunks only by their addresses
+            // given: up to feature level 2, a server identifies chunks only by their addresses
             final int level = seed % 4 == 0 ? 2 : RulesLevel.NEWEST;
             try (ChunkHistory ofJava = new ChunkHistory(seed, level);
                     ChunkHistory ofCpp = new ChunkHistory(seed, level);
@@ -119,17 +122,18 @@ class CppClientIT {
         final Process first = keep(daemon(said, server, data, disk, port + 2));
         awaitRow(said, isChunk(1, port + 2, "HEALTHY"), list);
 
-        // then: Java reads its file
+        // then: Java can read the identity file that C++ wrote
         final ChunkIdentity written = requireNonNull(ChunkIdentity.read(disk));
         assertThat(written).isEqualTo(new ChunkIdentity(written.clusterId(), 1, IP, port + 2));
 
         // when: the disk is unmounted
         Files.delete(disk.resolve(ChunkIdentity.FILE));
 
-        // then: it is lost without the usual delay
+        // then: the chunk is LOST without the usual delay
         awaitRow(said, isChunk(1, port + 2, "LOST"), list);
 
-        // when: it comes back in another bay, with a file that Java wrote, and an empty disk takes its place
+        // when: an empty disk takes its place, and the old disk returns in another bay with an identity file that Java
+        // wrote
         first.destroyForcibly().waitFor();
         written.write(disk);
         keep(daemon(said, server, data, Files.createDirectory(scratch.resolve("new")), port + 2));
@@ -221,7 +225,7 @@ class CppClientIT {
         return client;
     }
 
-    /** Returns its address for datagrams. */
+    /** Starts a server, and returns its datagram endpoint. */
     private String startServer(final Path data, final int port) {
         Cli.run("init", "--dir", data.toString()).text();
         started.add(serve(data.toString(), port));
@@ -252,9 +256,9 @@ class CppClientIT {
                 server.kill();
             }
 
-            // when: the server is another one
+            // when: the server restarts
             try (ServerProcess server = serve(data, port)) {
-                // then: it hears of the same chunk again
+                // then: it receives keepalives from the same chunk
                 final long heard = before.get("lastKeepAlive").longValue();
                 final JsonNode after =
                         await(data, said, chunk -> chunk.get("lastKeepAlive").longValue() > heard);
@@ -263,7 +267,7 @@ class CppClientIT {
                 assertThat(server.isAlive()).isTrue();
             }
 
-            // and
+            // and: the daemon exits cleanly on SIGTERM
             daemon.toHandle().destroy();
             assertThat(daemon.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(daemon.exitValue()).isZero();
@@ -291,7 +295,7 @@ class CppClientIT {
                         data.resolve("member-" + member).toString(),
                         "-D",
                         "server.idle=BACKOFF",
-                        // Nobody may take the leader for dead because the machine is slow.
+                        // A long timeout, so that a slow machine does not cause an election.
                         "-D",
                         "cluster.election-timeout=10s"));
             }
@@ -304,7 +308,7 @@ class CppClientIT {
                     .intValue();
             members.get(leader).kill();
 
-            // then: the next one hears of the same chunk
+            // then: the new leader receives keepalives from the same chunk
             final long heard = before.get("lastKeepAlive").longValue();
             final JsonNode after = await(
                     data.toString(),
@@ -326,7 +330,7 @@ class CppClientIT {
                 .contains("project(Stowage VERSION " + Version.text().replace("-SNAPSHOT", "") + " ");
     }
 
-    /** All members with a port of theirs, as in {@code localhost:32505,localhost:32515}. */
+    /** Returns one endpoint for each member, such as {@code localhost:32505,localhost:32515}. */
     private static String endpoints(final IntFunction<String> prefix, final int port) {
         return IntStream.range(0, MEMBERS)
                 .mapToObj(member -> prefix.apply(member) + "localhost:" + (port + PORTS_APART * member))
@@ -355,7 +359,7 @@ class CppClientIT {
                 .start();
     }
 
-    /** Waits until a list of the command line has a matching row. */
+    /** Repeats a {@code stowage} command until its JSON output has a matching row. */
     private static void awaitRow(final Path said, final Predicate<JsonNode> condition, final String... command) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
         for (JsonNode rows = Cli.run(command).json();
@@ -380,7 +384,7 @@ class CppClientIT {
         return server;
     }
 
-    /** Asks as an operator until the only chunk is healthy, and more. */
+    /** Polls {@code chunk list} until the only chunk is healthy and satisfies the condition, and returns its row. */
     private static JsonNode await(final String data, final Path daemonSaid, final Predicate<JsonNode> condition) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
         while (true) {

@@ -48,7 +48,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The extent manager in C++: beside that of the Java SDK, and as the example's volume service at a server and a cluster of this build. */
+/**
+ * Tests the C++ extent manager client: compares it with the Java SDK, and runs its example volume service against a
+ * server and a cluster of this build.
+ */
 @Timeout(900)
 @Tag("slow")
 class CppExtentManagerIT {
@@ -113,7 +116,8 @@ class CppExtentManagerIT {
                 "chunkCapabilities");
         final Set<String> seen = new TreeSet<>();
         final int least = Boolean.getBoolean("tests.long") ? 200 : 6;
-        // Which history has a rare event changes with the engine's rules.
+        // Try more seeds until every event has occurred, because the seeds that produce rare events change with the
+        // engine's rules.
         for (long seed = 1; seed <= least || (seed <= 60 && !seen.containsAll(wanted)); seed++) {
             // given
             final int level = seed % 6 == 0 ? 1 + (int) (seed / 6 + 1) % 2 : RulesLevel.NEWEST;
@@ -124,7 +128,7 @@ class CppExtentManagerIT {
                 final List<String> expected = ofJava.run(new JavaPuppet(ofJava), 600);
                 final List<String> found = ofCpp.run(cpp, 600);
 
-                // then: every frame, report and callback, and the engine's sums on the way
+                // then: every frame, report and callback is equal, and so are the engine's space totals along the way
                 Transcripts.compare(seed, expected, found, seen);
                 ofCpp.verify();
             }
@@ -154,7 +158,7 @@ class CppExtentManagerIT {
         // then
         awaitSums(service, 20);
 
-        // when: the server has reserved, and the answer is cut in two
+        // when: the server has reserved space, and the connection is cut in the middle of the reply
         relay.cutAnswerOf(200 * REPLICAS * Integer.BYTES);
         service.ask("create third 200", "created third");
 
@@ -169,7 +173,7 @@ class CppExtentManagerIT {
         await(() -> !service.bytesByChunk().containsKey(lost), service::said);
         awaitSums(service, 220);
 
-        // when: it starts again, with a secret in place of its certificate, and names the server by its address
+        // when: the service restarts with a secret instead of its certificate, and connects by IP address
         service.close();
         final Service next = new Service("127.0.0.1:" + (port + 2), authority.ca(), Path.of(data(), "secrets"));
         next.ask("delete first", "deleted first");
@@ -177,7 +181,7 @@ class CppExtentManagerIT {
         // then
         awaitSums(next, 200);
 
-        // and: it is told what is wrong with a certificate
+        // and: its error messages say which certificate is not trusted
         next.close();
         final Authority stranger = new Authority(scratch.resolve("stranger"));
         final Authority.Issued foreign = stranger.client("extent-manager");
@@ -189,7 +193,7 @@ class CppExtentManagerIT {
 
     @Test
     void shouldRebuildSpreadDrainAndFailOverInASecureCluster() throws Exception {
-        // given: a pipe, because the service ends with its input
+        // given: a named pipe, because the service exits at the end of its input
         final Path commands = scratch.resolve("commands");
         build.run("mkfifo", commands.toString());
         final String program = build.volumeService().toString();
@@ -224,7 +228,7 @@ class CppExtentManagerIT {
                                 .asInt(0)
                         == ExtentManagerTrial.EXTENTS);
 
-        // and: it answers stop checks; only a count of the extents shows that such a set is safe or not
+        // and: the service answers stop checks for node sets whose safety can only be decided by counting extents
         final List<String> ofFirstExtent = text(scratch.resolve("table"))
                 .lines()
                 .limit(REPLICAS)
@@ -265,7 +269,7 @@ class CppExtentManagerIT {
                         ofMembers,
                         authority,
                         port + PORTS_APART * member + TLS_PORT,
-                        // Nobody may take the leader for dead because the machine is slow.
+                        // A long timeout, so that a slow machine does not cause an election.
                         "-Dcluster.election-timeout=10s"))
                 .toList();
         final Path secrets = Path.of(data(), "member-0", "secrets");
@@ -277,7 +281,7 @@ class CppExtentManagerIT {
                 .get("member")
                 .intValue();
 
-        // when: it dies amid requests
+        // when: the leader dies with requests in flight
         for (int volume = 0; volume < 300; volume++) {
             service.tell("create v" + volume + " 2");
         }
@@ -292,13 +296,16 @@ class CppExtentManagerIT {
         assertThat(service.said()).contains("session lost: ");
         awaitSums(service, 630);
 
-        // and: the next leader lets it rebuild
+        // and: rebuilds work under the new leader
         final int lost = disks.loseOne();
         await(() -> !service.bytesByChunk().containsKey(lost), service::said);
         awaitSums(service, 630);
     }
 
-    /** Until the server counts on each chunk the bytes of the service's table, and has nothing reserved beyond them. */
+    /**
+     * Asserts the number of extents in the service's table, and waits until the server's allocated bytes on each chunk
+     * equal the table's.
+     */
     private void awaitSums(final Service service, final int extents) {
         assertThat(service.table().stream().map(row -> row[0] + " on " + row[2]).distinct())
                 .hasSize(extents * REPLICAS);
@@ -372,7 +379,7 @@ class CppExtentManagerIT {
         }
     }
 
-    /** Chunks on nodes of their own, which a thread keeps alive. */
+    /** Simulated chunks, one per node, with a thread that sends their keepalives. */
     private final class Disks implements AutoCloseable {
         private final List<ChunkClient> clients = new ArrayList<>();
         private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -400,7 +407,7 @@ class CppExtentManagerIT {
                     () -> chunks().toString());
         }
 
-        /** Returns the chunk's id. */
+        /** Reports the first chunk's disk as gone, and returns that chunk's ID. */
         int loseOne() {
             tasks.add(() -> clients.getFirst().diskGone("pulled"));
             return clients.getFirst().chunk();
@@ -422,7 +429,7 @@ class CppExtentManagerIT {
         }
     }
 
-    /** The example, as extent manager 7. */
+    /** A process of the C++ example volume service, which runs as extent manager 7. */
     private final class Service implements AutoCloseable {
         private final Path table = scratch.resolve("table");
         private final Path output = Files.createTempFile(scratch, "volumes", ".log");
@@ -455,7 +462,7 @@ class CppExtentManagerIT {
             return text(output);
         }
 
-        /** A row for each segment: extent, volume, chunk, bytes. */
+        /** Returns the service's table, with a row for each segment: extent, volume, chunk, bytes. */
         List<String[]> table() {
             return text(table).lines().map(line -> line.split(" ", -1)).toList();
         }

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** The extent manager in C++, in a process of its own. */
+/** Drives a C++ client in a child process. Calls, callbacks and results are lines on its standard input and output. */
 final class CppPuppet implements Puppet, AutoCloseable {
     private static final String RETURNS = "=";
 

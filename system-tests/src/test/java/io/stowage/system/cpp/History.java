@@ -32,8 +32,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A seeded life of one extent manager at a real engine: a {@link Table} acts at random, chunks fall silent and come, the network pushes back, delays and
- * loses frames, and sessions end. All that the extent manager sends and tells is written down, so that two of them can be compared.
+ * Drives one extent manager client through a seeded random scenario against a real engine, and records every frame and
+ * callback, so that the Java and C++ clients can be compared. A {@link Table} acts at random, chunks are added and
+ * become unresponsive, the network applies back pressure and delays or drops frames, and sessions end.
  */
 final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
     static final long MIB = 1 << 20;
@@ -45,10 +46,13 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
     private static final long CHUNK_BYTES = 64 * MIB;
     private static final long KEEP_ALIVE_MS = 2_000;
 
-    /** Their first number is a correlation id, which both count in their own way. */
+    /**
+     * Callbacks whose first argument is a correlation ID. It is not recorded, because the two clients number their
+     * requests differently.
+     */
     private static final Set<String> NAMING_REQUESTS = Set.of("reserved", "givenBack", "refused", "unknown");
 
-    /** Questions without effect, which each client asks in its own order. */
+    /** Callbacks without side effects. They are not recorded, because the two clients make them in different orders. */
     private static final Set<String> UNORDERED = Set.of("bytesOf", "verified", "localBytes");
 
     private final Random random;
@@ -60,7 +64,7 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
     private final Queue<byte[]> toClient = new ArrayDeque<>();
     private final List<byte[]> fragments = new ArrayList<>();
 
-    /** Of the chunks that keep alive. */
+    /** The latest fence of each chunk that sends keepalives, by chunk ID. */
     private final Map<Integer, Long> fences = new TreeMap<>();
 
     private Puppet puppet = (word, _) -> {
@@ -76,7 +80,9 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
     private int roomForFrames;
     private int lossPercent;
 
-    /** Work is left for the next step, so that the table changes during a scan. */
+    /**
+     * Whether this step polls only once. That leaves work for the next step, so that the table changes during a scan.
+     */
     private boolean pollsOnce;
 
     History(final long seed, final int level) {
@@ -100,7 +106,7 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
         }
     }
 
-    /** Lives through so many steps, lets all come to rest, and checks the engine's sums against the table. */
+    /** Runs the given number of random steps, lets all activity finish, and returns the transcript. */
     List<String> run(final Puppet extentManager, final int steps) {
         puppet = extentManager;
         start();
@@ -158,12 +164,15 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
         fences.put(chunks, -1L);
     }
 
-    /** An incarnation may be too old, as after a clock was set back. */
+    /**
+     * Starts or restarts the client with random settings. Its incarnation may be too old, as after a clock was set
+     * back.
+     */
     private void start() {
         final int maxCopies = random.nextBoolean() ? 0 : 3;
         final long incarnation = random.nextInt(1_000) + 1L;
         final long[] sizes = Numbers.of(3 + random.nextInt(20), 24, 6, maxCopies);
-        // Some run as a program that was written before pool modes and spread reports existed.
+        // Sometimes act as an older application that uses neither pool modes nor spread reports.
         final boolean isModern = random.nextInt(6) != 0;
         final long[] features = Numbers.of(CAPABILITIES, Numbers.flag(isModern));
         ask("start", Numbers.join(Numbers.of(EM, incarnation), sizes, features, Numbers.of(MAX_FRAME_LENGTH, 1, 2)));
@@ -204,7 +213,10 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
         }
     }
 
-    /** Replies to what is sent now come in the next step, after the table has acted again. */
+    /**
+     * Advances time, delivers pending frames and polls the client. Replies to the frames that it sends arrive in the
+     * next step, after the table has acted again.
+     */
     private void pass(final long ms) {
         nowMs += ms;
         server.tick(ms);
@@ -225,7 +237,7 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
         long work;
         do {
             work = puppet.call("poll", nowMs)[0];
-            // A report is not interrupted: in Java it may take one more poll, which sends nothing.
+            // Always finish a report, because Java may need one more poll for it than C++, which sends nothing.
         } while (work > 0 && (!pollsOnce || puppet.call("state")[1] != 0));
         while (!toServer.isEmpty()) {
             final byte[] frame = toServer.remove();
@@ -256,7 +268,7 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
         return answer;
     }
 
-    /** A callback of the extent manager. */
+    /** Handles and records a callback from the extent manager client. */
     @Override
     public long[] call(final String word, final long... numbers) {
         if (word.equals("offer")) {
@@ -274,7 +286,10 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
         return table.hear(word, new Numbers(numbers));
     }
 
-    /** Every frame is written down byte by byte, but for its correlation id. */
+    /**
+     * Queues a frame for the server and records it, except for its correlation ID. Returns false to apply back
+     * pressure.
+     */
     private boolean offer(final byte[] bytes) {
         if (roomForFrames == 0) {
             return false;
@@ -296,7 +311,10 @@ final class History implements Puppet, LocalEngine.Observer, AutoCloseable {
         return true;
     }
 
-    /** The rows of a report may come in any order, but the engine's moves for balance follow that order: so both engines get the same. */
+    /**
+     * Sorts the rows of a space report across its fragments. Clients may send rows in any order, but the engine's
+     * balance moves depend on it, so both engines must get the same order.
+     */
     private void sortRows() {
         final int first = MessageHeaderEncoder.ENCODED_LENGTH
                 + ReportSpaceRowsDecoder.BLOCK_LENGTH

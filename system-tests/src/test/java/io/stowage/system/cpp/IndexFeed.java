@@ -12,7 +12,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The part of a {@link Table} that reports spread: it updates the index, attaches extents, and doubts disks at random. */
+/**
+ * The part of a {@link Table} that feeds spread reports: it updates the client's extent index, and at random attaches
+ * extents and marks chunks as unverified.
+ */
 final class IndexFeed {
     private record Attachment(long node, long zone) {}
 
@@ -25,7 +28,7 @@ final class IndexFeed {
     private final Map<Long, List<Segment>> indexed = new TreeMap<>();
     private final Map<Long, Attachment> attachments = new HashMap<>();
 
-    /** By chunk, as they were listed. */
+    /** The node and zone of each chunk, from the client's chunk listing. */
     private final Map<Long, Attachment> locations = new HashMap<>();
 
     private final Set<Long> unverified = new HashSet<>();
@@ -38,14 +41,14 @@ final class IndexFeed {
     void onStart() {
         indexed.clear();
         attachments.clear();
-        // Sometimes wide extents that cannot be moved make a scan take several slices.
+        // Sometimes add wide extents that cannot be moved, so that a scan takes several slices.
         for (long id = random.nextInt(5) == 0 ? -WIDE_EXTENTS : 0; id < 0; id++) {
             final long[] chunks = random.longs(WIDE, 1, History.CHUNKS + 1).toArray();
             manager.call("index", Numbers.join(Numbers.of(id, 0, 1 + random.nextInt(WIDE), 0), chunks));
         }
     }
 
-    /** Puts the extents that have changed, and removes those that are gone. */
+    /** Updates the index for extents that are new, changed or deleted. */
     void update(final Map<Long, List<Segment>> extents) {
         for (final long id : List.copyOf(indexed.keySet())) {
             if (!extents.containsKey(id)) {
@@ -81,7 +84,7 @@ final class IndexFeed {
         }
     }
 
-    /** The local node and the preferred zone. */
+    /** Returns an extent's local node and preferred zone, each 0 if there is none. */
     long[] attachmentOf(final long extent) {
         final Attachment attachment = attachments.getOrDefault(extent, NONE);
         return Numbers.of(attachment.node, attachment.zone);

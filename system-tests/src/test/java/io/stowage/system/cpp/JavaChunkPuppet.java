@@ -27,7 +27,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The chunk's protocol of the Java SDK behind the words of {@code cpp/test/chunk_puppet.cpp}. */
+/** Adapts the Java SDK's {@link ChunkProtocol} to the calls and callbacks of {@code cpp/test/chunk_puppet.cpp}. */
 final class JavaChunkPuppet implements Puppet, ChunkListener, FrameSink {
     private final Puppet listener;
     private @Nullable ChunkProtocol current;
@@ -64,7 +64,7 @@ final class JavaChunkPuppet implements Puppet, ChunkListener, FrameSink {
                 ChunkHistory.STATES.indexOf(protocol.state()), protocol.chunk(), flag(protocol.isDiskGoneTold()));
     }
 
-    /** As {@code ChunkClient} does it. */
+    /** Creates the protocol in the same way as {@code ChunkClient}. */
     private ChunkProtocol start(final Numbers given) {
         final int node = given.nextInt();
         final int port = given.nextInt();

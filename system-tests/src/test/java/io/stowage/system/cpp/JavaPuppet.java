@@ -43,7 +43,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The extent manager of the Java SDK behind the words of {@code cpp/test/puppet.cpp}. */
+/** Adapts the Java SDK's {@link ExtentProtocol} to the calls and callbacks of {@code cpp/test/puppet.cpp}. */
 final class JavaPuppet implements Puppet {
     private static final List<ReserveAction> DECISIONS =
             List.of(ReserveAction.ACCEPT, ReserveAction.ABANDON, ReserveAction.DEFER);
@@ -102,7 +102,7 @@ final class JavaPuppet implements Puppet {
         return (Long) requireNonNull(reposition.attachment());
     }
 
-    /** From a start to the next. */
+    /** One instance of the client. Each "start" call replaces it, as a process restart would. */
     private final class Life implements ExtentListener, FrameSink, MovableSegments {
         private final ExtentProtocol protocol;
         private final MovePicker picker;
@@ -242,7 +242,10 @@ final class JavaPuppet implements Puppet {
             return code;
         }
 
-        /** Of a deferred reply, or (0) of the tables. */
+        /**
+         * Releases segments: abandons them in the deferred reply with this request ID or, if {@code deferred} is 0,
+         * frees accepted ones.
+         */
         private long[] giveBack(final long deferred, final Numbers given) {
             final List<Segment> segments = new ArrayList<>();
             while (given.hasMore()) {
@@ -292,7 +295,7 @@ final class JavaPuppet implements Puppet {
         @Override
         public void onReposition(final Reposition granted) {
             runningByNumber.put(granted.number(), granted);
-            // The SDK does not tell the size that was granted; the history names one in each request.
+            // The SDK does not expose the granted size, but every request of the scenario specifies one.
             final long bytes = listener.call("bytesOf", extentOf(granted))[0];
             final int purpose =
                     granted.isForBalance() ? 1 : granted.isForSpread() ? 2 : granted.isForLocality() ? 3 : 0;

@@ -8,7 +8,7 @@ import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.Tier;
 import org.agrona.collections.IntHashSet;
 
-/** The index and the chunk listing of a {@link JavaPuppet}. */
+/** Handles the calls and callbacks of a {@link JavaPuppet} that concern the extent index and the chunk listing. */
 final class JavaSpreadPuppet implements ChunkListing.Listener {
     private final ExtentProtocol protocol;
     private final Puppet listener;

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
 
-/** Reads the numbers of a {@link Puppet}'s call, one after the other. */
+/** A cursor over the numeric arguments of a {@link Puppet} call, with static methods that build such arguments. */
 final class Numbers {
     private final long[] all;
     private int at;

@@ -16,7 +16,10 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The operator of a {@link History}: moves nodes, starts maintenance and drains, and asks whether nodes may stop. Refusals are ignored. */
+/**
+ * The simulated operator of a {@link History}. At random it moves nodes, starts maintenance and drains, and runs stop
+ * checks. Refusals are ignored.
+ */
 final class Operator {
     static final Sender SENDER = new Sender(Role.OPERATOR, 0, 1, 1);
 

@@ -1,12 +1,13 @@
 package io.stowage.system.cpp;
 
 /**
- * An extent manager without a transport and without a will, in Java or in C++. Calls and callbacks are a word and numbers; {@code cpp/test/puppet.cpp}
- * has them all. A segment is four numbers: chunk, space class, bytes, space version.
+ * A language-neutral interface through which a test drives a Java or C++ client that has no transport and no
+ * application logic. Each call or callback is a name with numeric arguments; {@code cpp/test/puppet.cpp} and
+ * {@code chunk_puppet.cpp} list them. A segment is four numbers: chunk, space class, bytes, space version.
  */
 @FunctionalInterface
 interface Puppet {
-    /** Of a call that sent nothing, as {@code Offer::Result} numbers them. */
+    /** The result codes of a call that sent nothing, numbered as in the C++ {@code Offer::Result}. */
     long NOT_READY = -1;
 
     long BACK_PRESSURED = -2;
@@ -15,7 +16,7 @@ interface Puppet {
     long VERSION_ENDED = -5;
     long STOPPED = -6;
 
-    /** The call has thrown, for the ledger does not hold that. */
+    /** The result of a call that threw because the ledger does not hold the given segments. */
     long NOT_HELD = -99;
 
     long[] call(String word, long... numbers);

@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The application of a {@link History}: it keeps extents, and uses at random all that an extent manager offers. */
+/**
+ * The simulated application of a {@link History}. It keeps an extent table, and calls all operations of the extent
+ * manager client at random.
+ */
 final class Table {
     static final int CODED_WIDTH = 4;
 
@@ -33,13 +36,13 @@ final class Table {
         private final long id;
         private final List<Segment> segments;
 
-        /** The chunk whose segment is to be replaced; 0: none. */
+        /** The chunk whose segment is to be replaced, or 0 if there is none. */
         private int leaving;
 
         private boolean isQueued;
         private boolean isCopying;
 
-        /** Nothing has changed since it was granted. */
+        /** Whether the extent is unchanged since it was granted. */
         private boolean isFresh = true;
 
         Extent(final long id, final List<Segment> segments) {
@@ -84,7 +87,10 @@ final class Table {
                 .sum();
     }
 
-    /** The extent manager starts: extents, copies and commands are kept, versions and the queue are not. */
+    /**
+     * Preloads a restarted client. Extents, copies and commands survive the restart; space versions and the reposition
+     * queue do not.
+     */
     void onStart() {
         deferred.clear();
         index.onStart();
@@ -109,7 +115,7 @@ final class Table {
             if (dice < 18 || all.isEmpty()) {
                 reserve(chunks);
             } else if (dice < 60) {
-                // Half of the time the newest, whose version may still be open.
+                // Half of the time pick the newest extent, whose space version may still be open.
                 change(random.nextBoolean() ? all.getLast() : all.get(random.nextInt(all.size())));
             } else if (dice < 68) {
                 endCopy(random.nextInt(5) != 0);
@@ -169,7 +175,7 @@ final class Table {
                 if (isResting || extent == null || extent.isQueued || extent.isCopying || !isOn(extent, chunk)) {
                     return Numbers.of();
                 }
-                // It is left as it is from now on, so that the move fits whenever it is granted.
+                // Stop changing this extent, so that the move is still valid whenever it is granted.
                 extent.leaving = chunk;
                 extent.isFresh = false;
                 return reposition(extent, 1, chunk);
@@ -285,7 +291,7 @@ final class Table {
         } else if (dice < 8) {
             queue(random.nextInt(5) == 0 ? "postpone" : "queue", extent, random.nextInt(2), first.chunk());
         } else {
-            // More than the chunk has.
+            // Try to remove more bytes than the chunk has.
             manager.call("remove", first.chunk(), first.spaceClass(), 1L << 40, first.version());
         }
     }
@@ -314,7 +320,7 @@ final class Table {
                 extent.segments.stream()
                         .mapToLong(Segment::chunk)
                         .filter(other -> other != chunk)
-                        // Now and then there is nothing to read but what is lost.
+                        // For some extents, offer only a lost chunk as the source.
                         .map(other -> kind == 0 && extent.id % 7 == 0 && !lost.isEmpty()
                                 ? lost.iterator().next()
                                 : other)
@@ -338,7 +344,7 @@ final class Table {
             return;
         }
         final long number = List.copyOf(copies.keySet()).get(random.nextInt(copies.size()));
-        // Some are slow, and outlast their slots.
+        // Some copies are slow, so that their slots expire first.
         if (isResting || requireNonNull(copies.get(number)).extent.id % 5 != 0 || random.nextInt(30) == 0) {
             end(number, succeeded);
         }

@@ -10,14 +10,20 @@ import java.util.List;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** What the clients in Java and C++ did in one history, a line for each frame, call and callback. */
+/**
+ * Formats and compares the transcripts of the Java and C++ clients. A transcript has a line for each frame, call and
+ * callback of one scenario.
+ */
 final class Transcripts {
     private static final int CORRELATION_ID_OFFSET =
             MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.correlationIdEncodingOffset();
 
     private Transcripts() {}
 
-    /** Every byte of a frame but its correlation id, which each client counts in its own way. */
+    /**
+     * Formats a frame as a transcript line. The correlation ID is zeroed, because the two clients number their requests
+     * differently.
+     */
     static String lineOf(final byte[] sent) {
         final UnsafeBuffer frame = new UnsafeBuffer(sent.clone());
         frame.putLong(CORRELATION_ID_OFFSET, 0);
@@ -25,7 +31,7 @@ final class Transcripts {
                 + HexFormat.of().formatHex(frame.byteArray());
     }
 
-    /** Fails at the first difference. Adds the names of the events that occurred to a set. */
+    /** Asserts that two transcripts are equal, and adds the names of the events in them to {@code seen}. */
     static void compare(final long seed, final List<String> ofJava, final List<String> ofCpp, final Set<String> seen) {
         for (int line = 0; line < Math.min(ofJava.size(), ofCpp.size()); line++) {
             if (!ofCpp.get(line).equals(ofJava.get(line))) {

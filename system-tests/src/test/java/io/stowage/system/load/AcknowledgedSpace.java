@@ -14,9 +14,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a server has acknowledged, and what it was asked for besides and in which order. A server takes the requests of one session
- * in their order, so after its death it must hold all that is acknowledged and a prefix, maybe empty, of the rest. In a cluster, each leader
- * may have applied a prefix of the unanswered requests that were sent to it.
+ * Tracks the reservations that a server has acknowledged and the requests still in flight, to verify its state after a
+ * crash. A server applies a session's requests in order, so it must hold all acknowledged requests plus a possibly
+ * empty prefix of the rest. In a cluster, each leader may have applied a prefix of the unanswered requests that were
+ * sent to it.
  */
 public final class AcknowledgedSpace {
     private final Map<Version, Long> bytesByVersion = new TreeMap<>();
@@ -33,14 +34,14 @@ public final class AcknowledgedSpace {
         }
     }
 
-    /** Locations that were granted: their chunks, one a segment. */
+    /** A granted reservation, with the chunk ID of each segment. */
     public record Held(Version version, long segmentBytes, List<Integer> chunks) {
         long bytes() {
             return segmentBytes * chunks.size();
         }
     }
 
-    /** A request: bytes below 0 are given back, from the locations named. */
+    /** A request to reserve space or, if {@code bytes} is negative, to free the reservation {@code freed}. */
     private record Asked(
             long id,
             int failovers,
@@ -77,7 +78,7 @@ public final class AcknowledgedSpace {
         apply(answered(correlationId));
     }
 
-    /** Later requests go to another leader. */
+    /** Records a failover: later requests go to another leader. */
     void onFailover() {
         failovers++;
     }
@@ -99,7 +100,10 @@ public final class AcknowledgedSpace {
         return sum(bytesByVersion);
     }
 
-    /** Compares with a server that was started again, and takes over what it did of the requests in flight. */
+    /**
+     * Asserts that a recovered server holds a valid outcome, and updates this record with the in-flight requests that
+     * it applied. Returns the number of those requests.
+     */
     public int reconcile(final BlockingOperator operator, final int ems) {
         final Map<Version, Long> found = new TreeMap<>();
         for (int em = 1; em <= ems; em++) {
@@ -135,7 +139,7 @@ public final class AcknowledgedSpace {
         return outcomes.getFirst().size();
     }
 
-    /** Every combination of one prefix per leader. */
+    /** Returns every list of requests that may have been applied: each combination of one prefix per leader. */
     private static Stream<List<Asked>> possibleOutcomes(final List<Asked> requests) {
         if (requests.isEmpty()) {
             return Stream.of(List.of());
@@ -156,7 +160,10 @@ public final class AcknowledgedSpace {
         return bytes;
     }
 
-    /** Which chunks an unanswered reservation got is not known: their space may be anything between none and all of it. */
+    /**
+     * Checks the reserved bytes of each chunk. The chunks of an unanswered reservation are unknown, so each chunk may
+     * hold anything from none to all of its bytes.
+     */
     private void compareChunks(final BlockingOperator operator, final List<Asked> done, final List<Asked> doubtful) {
         long unknown = 0;
         for (final Asked asked : done) {

@@ -19,21 +19,24 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The side of the clients, which outlives every server: a media driver of their own, and three chunks of the SDK on three nodes.
- * Belongs to one thread.
+ * The client side of a fault test, which survives server restarts: a separate media driver, and three SDK chunks on
+ * three nodes. Not thread-safe.
  */
 public final class FaultClients implements AutoCloseable {
     public static final int CHUNKS = 3;
     public static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(180);
 
-    /** For a try to open a session, or to find the next leader; the clients go on trying. */
+    /** The timeout of one attempt to open a session or find the next leader. Clients retry after it. */
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
     private static final int TERM_BYTES = 256 << 10;
-    /** So that the connections to dead servers are given up soon. */
+    /** A short liveness timeout, so that connections to dead servers are dropped quickly. */
     private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** For names that the system does not know the way to the server cannot be looked up. */
+    /**
+     * The response channel to use with a custom name resolver. The client cannot derive its own address from a server
+     * name that the system does not resolve.
+     */
     private static final String LOOPBACK = "aeron:udp?endpoint=127.0.0.1:0";
 
     public static final long CAPACITY_BYTES = 1L << 40;
@@ -55,7 +58,7 @@ public final class FaultClients implements AutoCloseable {
         this(capacityBytes, null, LIVENESS_NS);
     }
 
-    /** Clients on this machine that look up names in their own way; null: as the system does. */
+    /** Creates clients with a custom name resolver, or with the system's if {@code names} is null. */
     public FaultClients(final long capacityBytes, final @Nullable NameResolverAgent names) {
         this(capacityBytes, names, LIVENESS_NS);
     }
@@ -81,17 +84,17 @@ public final class FaultClients implements AutoCloseable {
                 .errorHandler(expected -> {}));
     }
 
-    /** That take a server for dead later, as many of them on a busy machine have to. */
+    /** Creates clients with a longer liveness timeout, which many sessions on a busy machine need. */
     public static FaultClients patient(final long livenessNs) {
         return new FaultClients(CAPACITY_BYTES, null, livenessNs);
     }
 
-    /** Tells what proves the role of a session from now on; empty: nothing does. */
+    /** Sets the secret of each role for sessions created from now on. An empty array means no secret. */
     public void secrets(final Function<Role, byte[]> byRole) {
         secrets = byRole;
     }
 
-    /** Settings of a session with a server. */
+    /** Returns the context for a new session with the given role. */
     public SessionContext session(final String channel, final Role role) {
         final SessionContext session = new SessionContext()
                 .secret(secrets.apply(role))
@@ -103,7 +106,10 @@ public final class FaultClients implements AutoCloseable {
         return isNamed ? session.responseChannel(LOOPBACK) : session;
     }
 
-    /** Registers the chunks with a server that was just started, and waits until each has been told that it is alive. They keep alive by themselves. */
+    /**
+     * Replaces the chunk clients with new incarnations that connect to the given channel, and waits until all are
+     * alive. They send keepalives in the background.
+     */
     public void connectChunks(final String channel) {
         CloseHelper.close(chunks);
         incarnation++;
@@ -117,7 +123,10 @@ public final class FaultClients implements AutoCloseable {
         chunks.awaitAlive();
     }
 
-    /** As {@link LivingChunks#awaitKeepAlives}. */
+    /**
+     * Waits until a keepalive of every chunk is acknowledged, and returns the longest gap between a chunk's
+     * acknowledgements since the last call, in nanoseconds.
+     */
     public long awaitKeepAlives() {
         return chunks.awaitKeepAlives();
     }

@@ -16,7 +16,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** {@link FleetProgram} at work, with the SDK of some build. */
+/** Runs {@link FleetProgram} in a separate process, with the current or a released SDK. */
 public final class FleetProcess implements AutoCloseable {
     private static final Path TESTS = Path.of("src", "test", "java");
     private static final String FORMER_PACKAGE = "io.stowage.tools.faults";
@@ -27,7 +27,7 @@ public final class FleetProcess implements AutoCloseable {
         this.process = process;
     }
 
-    /** The fleet of this build. */
+    /** Returns the current build with {@link FleetProgram} on its class path. */
     public static Program present() {
         try {
             return Program.present()
@@ -41,7 +41,10 @@ public final class FleetProcess implements AutoCloseable {
         }
     }
 
-    /** The fleet as somebody has it who wrote it against a released SDK: compiled against that, with what it uses of its tests. */
+    /**
+     * Compiles {@link FleetProgram} against a released SDK and that release's test fixtures. Returns the release's
+     * build with those classes on its class path.
+     */
     public static Program released(final ReleasedProgram release, final Path classes) {
         final Program released = release.build();
         final Path source = TESTS.resolve(FleetProgram.class.getName().replace('.', '/') + ".java");
@@ -67,7 +70,10 @@ public final class FleetProcess implements AutoCloseable {
         }
     }
 
-    /** The test sources of a release. Up to 0.4 the classes of this package were in another, so they are copied into this one. */
+    /**
+     * Returns the source path of a release's test fixtures. Releases up to 0.4 have them in another package, so they
+     * are copied with the package renamed.
+     */
     private static String sourcePath(final Program released, final Path copies) throws IOException {
         final Path tests = released.tools().resolve(TESTS);
         final Path former = tests.resolve(FORMER_PACKAGE.replace('.', '/'));
@@ -89,20 +95,20 @@ public final class FleetProcess implements AutoCloseable {
         return copies + File.pathSeparator + tests;
     }
 
-    /** Comes up at a server, and waits until it is at work. */
+    /** Starts the clients, and waits until the server has answered their first requests. */
     public static FleetProcess start(final Program program, final String... args) {
         final ServerProcess process = ServerProcess.start(program, FleetProgram.class, args);
         process.await(FleetProgram.AT_WORK);
         return new FleetProcess(process);
     }
 
-    /** Waits until more requests were answered than it has told of yet. */
+    /** Waits for the next progress line, which shows that more requests were answered. */
     public void awaitMore() {
         process.said();
         process.await(FleetProgram.ANSWERED);
     }
 
-    /** Has it compare everything with the server and end; gives back its counts. */
+    /** Makes the clients verify the server's accounting and exit. Returns their summary line. */
     public String end() {
         process.endInput();
         final String counts = process.await(FleetProgram.DONE);

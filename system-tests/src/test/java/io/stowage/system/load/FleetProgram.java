@@ -12,10 +12,12 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A fleet of clients in a process of its own: chunks that keep alive, extent managers that allocate, report and free, an operator that
- * lists. It works until its standard input ends, and compares then what the server counts with its own tables.
+ * A program that loads a server with all kinds of client: chunks that send keepalives, extent managers that allocate,
+ * report and free, and an operator that runs queries. It runs until its standard input is closed, and then compares the
+ * server's accounting with its own tables.
  *
- * <p>{@link FleetProcess} compiles this source once more, against each released SDK: it may use only what all of them have.
+ * <p>{@link FleetProcess} also compiles this file against each released SDK and that release's test fixtures, so it may
+ * use only names that exist in all of them.
  */
 public final class FleetProgram {
     static final String AT_WORK = "the fleet is at work";
@@ -29,9 +31,9 @@ public final class FleetProgram {
     private FleetProgram() {}
 
     /**
-     * Status 0 where every promise was kept; what was not is thrown.
+     * Exits with 0 if all checks pass, and throws otherwise.
      *
-     * @param args channel of the server, seed, and the file with its secrets where it has any.
+     * @param args the server's channel, a seed, and optionally the secrets file.
      */
     public static void main(final String[] args) {
         final AtomicBoolean isOver = new AtomicBoolean();
@@ -68,14 +70,17 @@ public final class FleetProgram {
     private static void awaitEndOfInput() {
         try {
             while (System.in.read() >= 0) {
-                // What is said does not matter.
+                // Discard the input.
             }
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Everything that can be listed. */
+    /**
+     * Runs the operator's list queries, checks the numbers of chunks and extent managers, and returns the total number
+     * of rows.
+     */
     private static int list(final FaultClients clients, final String channel) {
         try (BlockingOperator operator =
                 BlockingOperator.connect(clients.session(channel, Role.OPERATOR), FaultClients.TIMEOUT_NS)) {

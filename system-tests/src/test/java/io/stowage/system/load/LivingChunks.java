@@ -15,8 +15,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * Chunks of the SDK that keep alive on a thread of their own. On the test's thread they would fall silent whenever that waits for a process or a
- * command, and on a busy machine for long enough that the server refuses space.
+ * Runs SDK chunk clients on a background thread. On the test's thread their keepalives would stop whenever it waits for
+ * a process or command, and on a busy machine for so long that the server refuses allocations.
  */
 public final class LivingChunks implements AutoCloseable {
     private static final long PAUSE_MS = 2;
@@ -25,19 +25,22 @@ public final class LivingChunks implements AutoCloseable {
     private final CompletableFuture<Void> loop;
     private volatile boolean isClosed;
 
-    /** Begins to connect; the contexts get their listeners here. */
+    /** Starts to connect one client for each context, replacing the context's listener. */
     public LivingChunks(final List<ChunkClient.Context> contexts) {
         chunks = contexts.stream().map(Chunk::new).toList();
         loop = CompletableFuture.runAsync(
                 this::run, Thread.ofPlatform().name("chunks").daemon()::start);
     }
 
-    /** Waits until each has been told that it is alive. */
+    /** Waits until every client is in the state ALIVE. */
     public void awaitAlive() {
         await("the chunks did not come up", chunk -> chunk.state == ChunkState.ALIVE);
     }
 
-    /** Waits until a keepalive of each is answered. Gives back the longest time that one was without an answer since the last call. */
+    /**
+     * Waits until a keepalive of every chunk is acknowledged, and returns the longest gap between a chunk's
+     * acknowledgements since the last call, in nanoseconds.
+     */
     long awaitKeepAlives() {
         final long startNs = System.nanoTime();
         await("the chunks are not heard any more", chunk -> chunk.lastAckNs - startNs >= 0);
@@ -47,7 +50,7 @@ public final class LivingChunks implements AutoCloseable {
                 .orElse(0);
     }
 
-    /** Throws what has ended the thread before its time. */
+    /** Stops the thread and closes the clients. Rethrows any failure of the thread. */
     @Override
     public void close() {
         isClosed = true;
@@ -84,7 +87,7 @@ public final class LivingChunks implements AutoCloseable {
         }
     }
 
-    /** A client, and what the test's thread may see of it. */
+    /** A chunk client, with copies of its state that the test's thread can read safely. */
     private static final class Chunk implements ChunkListener {
         private final ChunkClient client;
         private final AtomicLong longestGapNs = new AtomicLong();

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the tests of faults rely on: their chunks do not fall silent while they wait. */
+/**
+ * Tests that the fixture's chunks keep sending keepalives while the test's thread is blocked, which the fault tests
+ * rely on.
+ */
 @Timeout(300)
 @Tag("slow")
 class LivingChunksIT {

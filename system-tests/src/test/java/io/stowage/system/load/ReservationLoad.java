@@ -20,11 +20,17 @@ import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
-/** Reserves and gives back on behalf of some extent managers, with many requests in flight, in one session. */
+/**
+ * Reserves and frees space at random on behalf of several extent managers, over one session with many requests in
+ * flight. It records each request and reply in an {@link AcknowledgedSpace}.
+ */
 public final class ReservationLoad implements AutoCloseable {
     private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
     private static final int WINDOW = 32;
-    /** From here on as much is given back as is taken: a long run must not fill the tables. */
+    /**
+     * From this number of held reservations on, frees are as frequent as reservations, so that a long run does not fill
+     * the server's tables.
+     */
     private static final int HELD_MANY = 2_000;
 
     private static final int QUIET_POLLS = 200;
@@ -44,7 +50,7 @@ public final class ReservationLoad implements AutoCloseable {
     private long lastAnswerNs;
     private long longestGapNs;
 
-    /** Every request names the same space version of its extent manager. */
+    /** Starts to connect. All new reservations use the given space version. */
     public ReservationLoad(
             final SessionContext session,
             final Random random,
@@ -58,12 +64,15 @@ public final class ReservationLoad implements AutoCloseable {
         client = OperatorClient.asyncConnect(session, TIMEOUT_NS, new Answers());
     }
 
-    /** Keeps requests in flight until so many are answered. */
+    /** Keeps requests in flight until the total number of replies reaches {@code wanted}. */
     public void run(final int wanted) {
         run(wanted, () -> false);
     }
 
-    /** Keeps requests in flight until so many are answered, or there is another reason to end. */
+    /**
+     * Keeps requests in flight until the total number of replies reaches {@code wanted}, or {@code isOver} returns
+     * true.
+     */
     public void run(final int wanted, final BooleanSupplier isOver) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (answers < wanted && !isOver.getAsBoolean()) {
@@ -78,7 +87,7 @@ public final class ReservationLoad implements AutoCloseable {
         }
     }
 
-    /** Keeps the session going, without asking for anything, until another member of the cluster leads. */
+    /** Polls the session, without sending requests, until the leader changes. */
     public void awaitLeaderChange() {
         final int before = leaderChanges;
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
@@ -101,7 +110,7 @@ public final class ReservationLoad implements AutoCloseable {
         }
     }
 
-    /** Takes the answers that had left the server before it died. */
+    /** Receives the replies that the server sent before it died. */
     public void drain() {
         int quiet = 0;
         while (quiet < QUIET_POLLS) {
@@ -115,12 +124,12 @@ public final class ReservationLoad implements AutoCloseable {
         return answers;
     }
 
-    /** Longest time between two answers, one after the other. */
+    /** Returns the longest time between two consecutive replies. */
     public long longestGapNs() {
         return longestGapNs;
     }
 
-    /** Position in the log of the last answer. */
+    /** Returns the log position of the latest reply. */
     public long lastPosition() {
         return lastPosition;
     }

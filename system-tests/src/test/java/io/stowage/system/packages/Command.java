@@ -3,13 +3,13 @@ package io.stowage.system.packages;
 import io.stowage.faults.Subprocess;
 import java.io.IOException;
 
-/** A program of the system or of a package that ends by itself, and must succeed. */
+/** Runs the external programs of the packaging tests, without the caller's {@code STOWAGE_} environment variables. */
 final class Command {
     private static final int LIMIT_SECONDS = 900;
 
     private Command() {}
 
-    /** Runs it, and tells what it said on both of its outputs. */
+    /** Runs a command, asserts that it succeeds, and returns its merged standard output and standard error. */
     static String run(final String... command) throws IOException {
         return Subprocess.of(command)
                 .withoutEnvironment("STOWAGE_.*")

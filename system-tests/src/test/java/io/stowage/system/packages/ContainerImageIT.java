@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The container image, unpacked as a container engine does it, and run in a root of its own. */
+/** Tests the container image without a container engine, by unpacking its layers and running it in a chroot. */
 @Timeout(600)
 @EnabledOnOs(OS.LINUX)
 @DisabledIfSystemProperty(named = "assembly.skipAssembly", matches = "true", disabledReason = "no image was built")
@@ -33,7 +33,10 @@ import tools.jackson.databind.json.JsonMapper;
 class ContainerImageIT {
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Mounts what a container gets from its engine, and becomes the program: $0 is the root. */
+    /**
+     * A script that sets up the mounts that a container engine would provide, and execs {@code stowage} in the root
+     * directory {@code $0}.
+     */
     private static final String CONTAINER = """
             set -e
             mount --bind "$0" "$0"
@@ -67,7 +70,7 @@ class ContainerImageIT {
             assertThat(digest(new GZIPInputStream(Files.newInputStream(blob(layer)))))
                     .isEqualTo(content.get(i).stringValue());
         }
-        // What programs read that do not know the specification.
+        // The legacy Docker manifest, for tools that do not support the OCI image layout.
         final JsonNode older = json(scratch.resolve("manifest.json")).get(0);
         assertThat(scratch.resolve(older.get("Config").stringValue())).isEqualTo(blob(manifest.get("config")));
         assertThat(older.get("Layers").size()).isEqualTo(manifest.get("layers").size());
@@ -92,7 +95,7 @@ class ContainerImageIT {
                 .endsWith(" ./var/lib/stowage/");
     }
 
-    /** Nothing of this machine is there but what an engine mounts: no library may be missing. */
+    /** The host's libraries are not visible in the chroot, so this detects any that the image lacks. */
     @Test
     @Tag("long")
     void shouldServeWithNothingButTheImage() throws Exception {

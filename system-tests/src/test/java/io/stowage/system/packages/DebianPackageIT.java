@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Debian package, unpacked as anybody can, without root and without Debian. */
+/** Tests the Debian package by unpacking it, which needs neither root nor Debian's tools. */
 @Timeout(600)
 @DisabledIfSystemProperty(named = "assembly.skipAssembly", matches = "true", disabledReason = "no package was built")
 @Tag("slow")
@@ -39,7 +39,10 @@ class DebianPackageIT {
         }
     }
 
-    /** A package is an archive of 'ar': behind each header of 60 bytes, which ends with the length, stand a file and a filling byte. */
+    /**
+     * Unpacks an {@code ar} archive. Each entry is a 60-byte header with the name and length, followed by the contents,
+     * padded to an even length.
+     */
     private static void unpackArchive(final Path archive) throws IOException {
         try (InputStream in = Files.newInputStream(archive)) {
             assertThat(text(in, 8)).isEqualTo("!<arch>\n");

@@ -136,7 +136,10 @@ class ReleaseIT {
         }
     }
 
-    /** Stowage can come only from the release: the user's local Maven repository is read for the other libraries, and not written. */
+    /**
+     * Builds a separate project against the release's Maven repository, and returns the directory of its dependencies.
+     * The user's local repository supplies the other libraries, and is not written to.
+     */
     private static Path buildConsumer() throws Exception {
         final Path project = scratch.resolve("consumer");
         final Path sources = Path.of("src/main/java/io/stowage/examples");

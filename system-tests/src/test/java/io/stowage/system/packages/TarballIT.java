@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the tarball holds beside the program. */
+/** Tests that the tarball contains the documentation and schemas. */
 @DisabledIfSystemProperty(named = "assembly.skipAssembly", matches = "true", disabledReason = "no package was built")
 class TarballIT {
     private static final Pattern LINK_TO_A_FILE = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");

@@ -27,8 +27,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Takes an extent manager in any language through a lost chunk, corrected racks, a drain and a leader's death. The cluster has three members with
- * secrets and TLS, and nine nodes with one chunk each. Each step is judged by what the server was told.
+ * A conformance test for an extent manager in any language: a lost chunk, a corrected rack layout, a drain and a
+ * failover. The cluster has three members with secrets and TLS, and nine nodes with one chunk each. Each step is
+ * verified from the extent manager's reports to the server.
  */
 public final class ExtentManagerTrial implements AutoCloseable {
     /** The extent manager has to allocate this many thick extents of three replicas in the CAPACITY tier, and keep them. */
@@ -44,7 +45,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
     private @Nullable Process manager;
     private int member;
 
-    /** Returns when the cluster is at the newest feature level and has its chunks. */
+    /** Starts the cluster, waits for the newest feature level, and registers the chunks. */
     public ExtentManagerTrial(final Path scratch) {
         log = scratch.resolve("extent-manager.log");
         fleet = MemberFleet.secure(Program.present(), scratch.resolve("cluster"), "cluster.election-timeout=3s");
@@ -61,7 +62,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
         }
     }
 
-    /** The members' TLS listeners, as {@code localhost:PORT}. */
+    /** Returns the members' TLS endpoints, as {@code localhost:PORT}. */
     public List<String> members() {
         return IntStream.range(0, MemberFleet.MEMBERS)
                 .mapToObj(each -> "localhost:" + fleet.tlsPort(each))
@@ -76,7 +77,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
         return fleet.root().resolve("clients/extent-manager/ca.crt");
     }
 
-    /** A secrets file with only the extent managers' secret. */
+    /** Returns a secrets file with only the extent managers' secret. */
     public Path secrets() {
         return fleet.root().resolve("clients/extent-manager/secrets");
     }
@@ -101,12 +102,12 @@ public final class ExtentManagerTrial implements AutoCloseable {
         await("all extents are reported", this::isWhole);
     }
 
-    /** The disk of the fullest chunk is gone, and its segments must be rebuilt. Returns that chunk. */
+    /** Reports the disk of a chunk with segments as gone, and waits until they are rebuilt. Returns the chunk's ID. */
     public int loseChunk() {
         return lose(fullest(1));
     }
 
-    /** The nodes turn out to be in three racks, and every extent must get a replica in each. */
+    /** Moves the nodes from one rack into three, and waits until every extent has a replica in each rack. */
     public void correctRacks() {
         for (int node = 1; node <= NODES; node++) {
             send(
@@ -130,19 +131,22 @@ public final class ExtentManagerTrial implements AutoCloseable {
     /** Kills the leader, and then loses another chunk, which must be rebuilt through the new leader. Returns that chunk. */
     public int killLeader() {
         final int chunk = fullest(0);
-        // Only the leader has answered, so the last member that was asked is it.
+        // Only the leader serves requests, so it is the member that was queried last.
         fleet.process(member).kill();
         lose(chunk);
         await("every extent is in three racks again", this::isSpread);
         return chunk;
     }
 
-    /** Sends a request to the leader, with ' for ". Returns any response that a retry would not change. */
+    /**
+     * Posts a JSON request to the leader and returns the response, retrying after redirects and temporary failures.
+     * Single quotes in the request are replaced with double quotes.
+     */
     public JsonNode ask(final Role role, final String request) {
         return exchange(role, "/v1", request.replace('\'', '"'));
     }
 
-    /** The same for a GET. */
+    /** Sends a GET request to the leader, with the same retries as {@link #ask}. */
     public JsonNode get(final Role role, final String path) {
         return exchange(role, path, "");
     }
@@ -168,7 +172,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
         }
     }
 
-    /** Waits for a condition while the extent manager runs. */
+    /** Waits for a condition. Fails after a timeout, or if the extent manager exits. */
     public void await(final String what, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + STEP_TIMEOUT_NS;
         while (!condition.getAsBoolean()) {
@@ -181,7 +185,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
         }
     }
 
-    /** What the extent manager has printed. */
+    /** Returns the extent manager's output so far. */
     public String output() {
         try {
             return Files.readString(log);
@@ -197,7 +201,10 @@ public final class ExtentManagerTrial implements AutoCloseable {
         fleet.close();
     }
 
-    /** The chunks stay healthy without keepalives. */
+    /**
+     * Registers the nodes and chunks, with timeouts so long that one keepalive keeps a chunk healthy for the whole
+     * test.
+     */
     private void registerChunks() {
         send(Role.OPERATOR, "{'command':'setConfig','key':'RECOVER_DELAY_MS','value':3600000}");
         send(Role.OPERATOR, "{'command':'setConfig','key':'CHUNK_SESSION_TIMEOUT_MS','value':3600000}");
@@ -221,7 +228,10 @@ public final class ExtentManagerTrial implements AutoCloseable {
         return chunk;
     }
 
-    /** Each step takes its chunk from another of the final racks. */
+    /**
+     * Returns the chunk with the most segments in the given rack of the corrected layout. Each step uses a different
+     * rack.
+     */
     private int fullest(final int rack) {
         final int[] segments = segments();
         final int chunk = IntStream.rangeClosed(1, NODES)
@@ -236,7 +246,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
         return IntStream.of(segments()).sum() == 3 * EXTENTS;
     }
 
-    /** By the extent manager's spread report, and by its space report. */
+    /** Returns whether both the spread report and the space report show every extent in three racks. */
     private boolean isSpread() {
         final JsonNode pool = ask(Role.OPERATOR, "{'command':'spread'}").at("/rows/0");
         final int[] segments = segments();
@@ -247,7 +257,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
                 && IntStream.of(inRack).allMatch(count -> count == EXTENTS);
     }
 
-    /** Reported segments, by chunk ID. */
+    /** Returns the number of reported segments, indexed by chunk ID. */
     private int[] segments() {
         final int[] segments = new int[NODES + 1];
         for (final JsonNode row : ask(Role.OPERATOR, "{'command':'space'}").get("rows")) {

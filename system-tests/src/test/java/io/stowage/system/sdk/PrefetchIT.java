@@ -40,7 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A keeper with a stock, against three members with secrets and TLS. */
+/**
+ * Tests that a keeper allocates from its prefetched placements while the cluster has no majority. The cluster has three
+ * members with secrets and TLS.
+ */
 @Timeout(600)
 class PrefetchIT {
     private static final long MIB = 1 << 20;
@@ -114,7 +117,7 @@ class PrefetchIT {
         }
     }
 
-    /** Extents that are never written, copied or deleted. */
+    /** An in-memory extent table, with stub disks that store no data. */
     private static final class Unwritten implements ExtentTable, Disks {
         private final Map<Long, Extent> extents = new ConcurrentHashMap<>();
 

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The Python example, and the event feed that it relies on, at three members with secrets and TLS. */
+/**
+ * Tests the Python example extent manager, and the event feed that it relies on, against three members with secrets and
+ * TLS.
+ */
 @Tag("slow")
 @Timeout(900)
 class PythonExtentManagerIT {
@@ -50,7 +53,7 @@ class PythonExtentManagerIT {
             final int first = trial.loseChunk();
             trial.correctRacks();
             assertThat(mayStop(trial, 2, "[3,6,9]")).as("one rack").isEqualTo("YES");
-            // A restart: it continues with its saved table.
+            // Restart the example, which continues with its saved table.
             trial.start(example);
             trial.drain();
             final JsonNode ofOldLeader = trial.get(Role.OPERATOR, since).get("events");

@@ -36,7 +36,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A service manager's commands and events on three members with secrets, over Aeron, TLS and HTTPS, and through a failover. */
+/**
+ * Tests a service manager's commands and events against three members with secrets, over Aeron, TLS and HTTPS, and
+ * across a failover.
+ */
 @Tag("slow")
 @Timeout(600)
 class ServiceManagerIT {
@@ -62,7 +65,7 @@ class ServiceManagerIT {
                         .contains("\"OK\"");
                 examples.forEach(example -> example.await("topology 1 is stable"));
 
-                // Both are connected by now, so that what follows can only come from events.
+                // Both examples are connected by now, so they can learn of the following changes only from events.
                 try (BlockingOperator manager =
                         BlockingOperator.connect(session(fleet, Role.SERVICE_MANAGER), TIMEOUT_NS)) {
                     manager.registerNode("10.0.0.2", "n2", "z", "r", "")

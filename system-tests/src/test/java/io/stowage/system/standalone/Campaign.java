@@ -21,18 +21,18 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /**
- * A server under load is ended by a fault and started again, many times over. After each start it must hold every reservation that
- * was acknowledged, in its extent manager's space version and on its chunks, and nothing that nobody asked for; all of this is
- * asked through its public interface.
+ * Repeatedly crashes and restarts a standalone server under load. After each restart the server must hold every
+ * acknowledged reservation, under the right space version and on the right chunks, and none that was not requested.
+ * These checks use only its public interface.
  *
- * <p>Journal files and snapshots are small, so that files roll and snapshots are made all the time; every other fault waits, for a
- * while, until a snapshot is being written.
+ * <p>Journal files and snapshot intervals are small, so that rolls and snapshots are frequent. Every second fault
+ * waits, up to a limit, until a snapshot is being written.
  */
 public final class Campaign {
     public static final int EMS = 4;
 
     private static final long BLOCK_BYTES = 64 << 10;
-    /** As many as an extent manager may have in flight; they are named in turn. */
+    /** The number of space versions that an extent manager may have in flight. The rounds use them in rotation. */
     private static final int VERSIONS = 8;
 
     private static final int ANSWERS_MIN = 50;
@@ -40,7 +40,10 @@ public final class Campaign {
     private static final int TURNS_PER_LOOK = 16;
     private static final int ANSWERS_BEFORE_SNAPSHOT = 20_000;
 
-    /** One server in so many makes a snapshot to its end before its fault, from the first on; with the others chance decides. */
+    /**
+     * In one of this many rounds, starting with the first, the server must complete a snapshot before the fault. In the
+     * others that is left to chance.
+     */
     private static final int ROUNDS_A_SNAPSHOT = 4;
 
     private final Fault fault;
@@ -60,7 +63,10 @@ public final class Campaign {
         this(fault, sync, seed, progress, round -> Program.present());
     }
 
-    /** With a program for each round: 0 is the orderly run at the beginning, and the last one has no fault. */
+    /**
+     * Creates a campaign that chooses the build for each round. Round 0 is the initial clean run, and the last round
+     * has no fault.
+     */
     public Campaign(
             final Fault fault,
             final String sync,
@@ -75,15 +81,18 @@ public final class Campaign {
         this.traces = new FaultTraces(fault.directory(), BLOCK_BYTES);
     }
 
-    /** For power losses without syncing: only the log up to the newest snapshot has to survive. */
+    /** Relaxes the checks for power losses without syncing: only the log up to the newest snapshot has to survive. */
     Campaign losingUnsyncedCommands() {
         mayLoseCommands = true;
         return this;
     }
 
-    /** So many faults; then one more start, an orderly stop, and a look at the whole journal. */
+    /**
+     * Injects the given number of faults. Then starts the server once more, stops it gracefully, and verifies the whole
+     * journal.
+     */
     public FaultCounts run(final int strikes) {
-        // An orderly run first: it leaves the archive of classes that makes all later starts short.
+        // A clean run first, which writes the class archive that speeds up all later starts.
         try (ServerProcess server = start(0)) {
             endInOrder(server);
         }
@@ -133,7 +142,7 @@ public final class Campaign {
         }
     }
 
-    /** Keeps the load up until the server has made a snapshot, and has said so. */
+    /** Runs the load until the server has completed and logged a new snapshot. */
     private void awaitSnapshot(final ServerProcess server, final ReservationLoad load) {
         final long newest = newestSnapshot();
         load.run(Integer.MAX_VALUE, () -> {
@@ -147,7 +156,10 @@ public final class Campaign {
         return new SnapshotStore(fault.directory()).newestPosition();
     }
 
-    /** What the server before this one acknowledged is there, and of the rest a first part. */
+    /**
+     * Asserts that the restarted server holds all acknowledged requests plus a prefix of the unanswered ones. Returns
+     * the length of that prefix.
+     */
     private int check(final FaultClients clients, final boolean isFirst) {
         try (BlockingOperator operator =
                 BlockingOperator.connect(clients.session(channel, Role.OPERATOR), FaultClients.TIMEOUT_NS)) {
@@ -182,7 +194,10 @@ public final class Campaign {
         }
     }
 
-    /** Looks every now and then, for a look costs more than a turn of the load. */
+    /**
+     * Returns whether a snapshot is being written. Most calls skip the check and return false, because it costs more
+     * than an iteration of the load.
+     */
     private boolean isTimeToLook() {
         looks++;
         return looks % TURNS_PER_LOOK == 0 && isSnapshotUnderWay();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server whose clock is set while it runs serves on. */
+/** Tests that a server keeps serving when its wall clock is stepped. */
 @Timeout(600)
 @Tag("slow")
 public class ClockStepIT {

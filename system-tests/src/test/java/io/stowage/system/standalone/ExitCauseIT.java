@@ -22,7 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An idle server or member whose machine fails exits, and its last line names the cause. Disk faults are skipped without the right to mount. */
+/**
+ * Tests that an idle server or member exits when its disk or shared memory fails, and that its last line names the
+ * cause. The disk tests are skipped without permission to mount.
+ */
 @Timeout(300)
 @Tag("slow")
 @ParameterizedClass

@@ -4,18 +4,18 @@ import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.load.ReservationLoad;
 import java.nio.file.Path;
 
-/** What is done to a server in the middle of its work, again and again. */
+/** A way to crash a standalone server under load, which can be injected repeatedly. */
 public interface Fault extends AutoCloseable {
-    /** Data directory of the server. */
+    /** Returns the server's data directory. */
     Path directory();
 
-    /** Ends the server; afterwards the directory is as the next one finds it. */
+    /** Crashes the server, and leaves the data directory ready for a restart. */
     void strike(ServerProcess server, ReservationLoad load);
 
     @Override
     void close();
 
-    /** SIGKILL. */
+    /** Returns a fault that kills the server with SIGKILL. */
     static Fault kill(final Path directory) {
         return new Fault() {
             @Override

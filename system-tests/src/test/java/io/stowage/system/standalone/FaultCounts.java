@@ -3,9 +3,9 @@ package io.stowage.system.standalone;
 import java.util.List;
 import java.util.Locale;
 
-/** What a campaign saw; lines for people. */
+/** The statistics of a {@link Campaign}, with a summary for the test log. */
 public final class FaultCounts {
-    /** In the line of a server that has published a snapshot. */
+    /** Text in the line that a server logs when it has published a snapshot. */
     static final String SNAPSHOT_MADE = " - snapshot at position ";
 
     private static final double NS_PER_SECOND = 1e9;
@@ -25,7 +25,10 @@ public final class FaultCounts {
     private int startsFromSnapshot;
     private int leftOut;
 
-    /** The fault struck; under load, and maybe while a snapshot was written. */
+    /**
+     * Counts an injected fault, with the requests that were acknowledged and in flight, and whether it interrupted a
+     * snapshot.
+     */
     void onStrike(final int answers, final int inFlight, final boolean isInSnapshot) {
         strikes++;
         acknowledged += answers;
@@ -33,12 +36,12 @@ public final class FaultCounts {
         strikesInSnapshot += isInSnapshot ? 1 : 0;
     }
 
-    /** So many of the unanswered requests had been done all the same. */
+    /** Counts unanswered requests that turned out to have been applied. */
     void onRecovered(final int requests) {
         recovered += requests;
     }
 
-    /** What one server said in its life. */
+    /** Counts the torn tails and snapshot events in the output of one server process. */
     void onOutput(final List<String> lines) {
         for (final String line : lines) {
             tornTails += line.contains("journal had a torn tail (") ? 1 : 0;
@@ -49,7 +52,7 @@ public final class FaultCounts {
         }
     }
 
-    /** What lies in the directory after a fault. */
+    /** Counts the journal rolls and torn tails found in the data directory after a fault. */
     void onFiles(final FaultTraces traces) {
         tornAtBlock += traces.cutsAtBlock();
         rolls += traces.rolls();

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What the files of a data directory tell about one run: how often the journal rolled, whether while a snapshot was written, and
- * where torn tails were cut. Each file is counted once, however often it is looked at.
+ * Scans a data directory for evidence of what a run exercised: journal rolls, rolls during a snapshot, and torn tails
+ * at a block boundary. Each file is counted only by the first scan that finds it.
  */
 final class FaultTraces {
     private static final Pattern CUT = Pattern.compile("cycle-\\d+-offset-(\\d+)-\\d+\\.bin");
@@ -39,7 +39,7 @@ final class FaultTraces {
         }
     }
 
-    /** Looks again. */
+    /** Resets the counts, counts the files that are new since the last scan, and returns this object. */
     FaultTraces look() {
         rolls = 0;
         rollsInSnapshot = 0;
@@ -80,7 +80,10 @@ final class FaultTraces {
         }
     }
 
-    /** What was cut began in one block and was to end in the next. */
+    /**
+     * Returns whether the torn tail saved in this file, which began at {@code offset}, reaches a journal block
+     * boundary.
+     */
     private boolean isAtBlock(final Path file, final long offset) {
         return offset / blockBytes != (offset + attributes(file).size()) / blockBytes;
     }

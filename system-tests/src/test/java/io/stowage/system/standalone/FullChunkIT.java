@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Chunks that are full stay full when their server is killed: not a byte of them is promised twice. */
+/**
+ * Tests that full chunks are still full after the server is killed and restarted, so that no space is granted twice.
+ */
 @Timeout(300)
 @Tag("slow")
 class FullChunkIT {
@@ -65,7 +67,7 @@ class FullChunkIT {
         Sometimes.FULL_CHUNK.seen("FullChunkIT");
     }
 
-    /** Extents of one segment until there is no room; how many there were. */
+    /** Reserves single-segment extents until there is no free space, and returns their number. */
     private static long reserveAll(final BlockingOperator operator) {
         long extents = 0;
         while (true) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real server on a small file system in memory, which fills up. */
+/** Tests a server process whose data directory is on a small in-memory file system that fills up. */
 @Timeout(300)
 @Tag("slow")
 class FullDiskIT {
@@ -79,7 +79,7 @@ class FullDiskIT {
             disk.free();
             server.await("the journal has free space again");
 
-            // then: and what was acknowledged before and after survives a kill
+            // then: commands succeed again, and those acknowledged before and after survive a kill
             registerNode(operator).orThrow();
             server.kill();
         }
@@ -120,7 +120,7 @@ class FullDiskIT {
             registerNodesUpTo(operator, 700);
             server.await("snapshot at position ");
 
-            // when: the journal has its blocks already, a snapshot of all these nodes has none
+            // when: the journal's blocks are preallocated, but there is no space for a snapshot of all these nodes
             disk.fillUpTo(48 << 10);
             registerNodesUpTo(operator, 1_000);
 
@@ -137,7 +137,7 @@ class FullDiskIT {
                 operator.configure(ConfigKey.PLACEMENT_CHOICES, 2 + value % 2).orThrow();
             }
 
-            // then: it is whole
+            // then: the new snapshot is complete, as a restart shows
             server.kill();
         }
         try (FaultClients clients = new FaultClients();

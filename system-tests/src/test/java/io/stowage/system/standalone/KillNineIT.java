@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server that is killed under load, again and again, forgets nothing that it has acknowledged and invents nothing. */
+/**
+ * Tests that a server that is repeatedly killed under load keeps every acknowledged reservation, and holds none that
+ * was not requested.
+ */
 @Tag("sized")
 @Tag("slow")
 class KillNineIT {

@@ -6,9 +6,9 @@ import io.stowage.system.load.ReservationLoad;
 import java.nio.file.Path;
 
 /**
- * The file system of the data directory is shut down as a power loss would: what was not forced is gone. Answers count until the
- * moment before: a force that is under way then may report success for what was dropped, and with the power really off nobody
- * would hear of it.
+ * Simulates a power loss by shutting down the data directory's file system, which discards unflushed writes. Replies
+ * that arrive after the shutdown are ignored: a flush in progress may report success for discarded data, and after a
+ * real power loss no client would receive that reply.
  */
 public final class PowerLoss implements Fault {
     private static final long DISK_BYTES = 1L << 30;
@@ -19,7 +19,10 @@ public final class PowerLoss implements Fault {
         this.disk = disk;
     }
 
-    /** Makes the file system; an IOException where this user or this machine cannot. */
+    /**
+     * Creates the fault, with a new loop file system of the given type. Throws an {@code IOException} if this user or
+     * machine cannot mount one.
+     */
     public static PowerLoss on(final Path scratch, final String type) throws Exception {
         return new PowerLoss(LoopFileSystem.create(scratch, type, DISK_BYTES));
     }

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A server at {@code sync = batch} that loses its power under load, again and again, forgets nothing that it has acknowledged. */
+/**
+ * Tests repeated power losses of a server under load. With {@code journal.sync = batch} it must keep every acknowledged
+ * command; with {@code process} it must still restart by itself.
+ */
 @Tag("sized")
 @Tag("slow")
 class PowerLossIT {

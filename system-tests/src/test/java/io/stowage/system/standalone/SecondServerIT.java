@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A second server on the directory of one that runs, or that is stopped (SIGSTOP). */
+/** Tests that a second server refuses a data directory that a running or suspended server has locked. */
 @Timeout(300)
 @Tag("slow")
 class SecondServerIT {
@@ -34,7 +34,7 @@ class SecondServerIT {
                         .matches("stowage: \\Q" + directory() + "\\E is in use by process " + first.pid()
                                 + " since \\S+; stop it, or choose another --dir");
             }
-            // A stopped owner is an owner: its lock stays with it.
+            // A suspended server still holds its lock.
             first.stop();
             try (ServerProcess third = start()) {
                 assertThat(third.awaitExit()).isEqualTo(ExitCode.FAILED);

@@ -18,8 +18,9 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * A server under a fleet's load whose clock is set, again and again, while it runs; in the end it is killed, and started with a clock that is a day behind.
- * It must serve on in one process, take no chunk that speaks for silent, and count in the end what the extent managers' tables say.
+ * Repeatedly steps the wall clock of a server under load, and finally kills it and restarts it with its clock a day
+ * behind. The server must survive every step and time out no live chunk, and its final accounting must match the extent
+ * managers' tables.
  */
 public final class ServerClockSteps {
     private static final int CHUNKS = 12;
@@ -41,7 +42,7 @@ public final class ServerClockSteps {
         this.progress = progress;
     }
 
-    /** Requests that were answered. */
+    /** Runs the given number of clock steps, and returns the number of answered allocation requests. */
     public long run(final int steps) {
         ServerProcess server = start();
         try (FaultClients clients = new FaultClients();

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Five agents, each on a loop device of its own. The kernel throttles one device, and later lets it go. Needs root, and version 1 of the block I/O control group. */
+/**
+ * Tests that placement avoids a slow disk, and uses it again after it recovers. Five agents each have a loop device,
+ * one of which the kernel throttles for a while. Needs root and the cgroup v1 {@code blkio} controller.
+ */
 @Tag("long")
 @Timeout(900)
 class SlowDiskIT {
@@ -38,7 +41,7 @@ class SlowDiskIT {
     private static final double FAIR_SHARE = 1.0 / NODES;
     private static final Path GROUPS = Path.of("/sys/fs/cgroup/blkio");
 
-    /** Closed from the last to the first. */
+    /** The resources to close, in reverse order of opening. */
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
     @TempDir
@@ -101,7 +104,7 @@ class SlowDiskIT {
         }
     }
 
-    /** Gives the number of its device, as in {@code 7:3}. */
+    /** Starts an agent on a new loop device, and returns the device number, such as {@code 7:3}. */
     private String startNode(final int node, final String server, final Path group) throws Exception {
         final Path folder = Files.createDirectory(scratch.resolve("n" + node));
         final Path disk;
@@ -129,7 +132,7 @@ class SlowDiskIT {
                 .orElse("");
     }
 
-    /** Of the segments of some new extents, those that the first chunk gets. */
+    /** Allocates extents, and returns the fraction of their segments that the first chunk gets. */
     private double share() {
         final long before = allocatedMib();
         run("alloc", "--count", Integer.toString(EXTENTS), "--json").json();

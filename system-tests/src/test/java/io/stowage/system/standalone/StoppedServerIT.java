@@ -18,15 +18,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real server, stopped by SIGSTOP under load as a machine that is suspended, and woken by SIGCONT. */
+/** Tests a server that is suspended with SIGSTOP under load, like a paused machine, and resumed with SIGCONT. */
 @Timeout(600)
 @Tag("slow")
 class StoppedServerIT {
     private static final int EMS = 2;
     private static final int ANSWERS = 500;
-    /** Beyond what the clients' media driver waits for. */
+    /** Longer than the liveness timeout of the clients' media driver. */
     private static final long SHORT_STOP_NS = TimeUnit.SECONDS.toNanos(4);
-    /** Beyond what the server's own media driver allows. */
+    /** Longer than the liveness timeout that the test gives the server's own media driver. */
     private static final long LONG_STOP_NS = TimeUnit.SECONDS.toNanos(8);
 
     private final Random random = new Random(5707);
@@ -43,10 +43,10 @@ class StoppedServerIT {
             connect(clients, channel);
             reserve(clients, channel, 1, () -> stop(server, SHORT_STOP_NS));
 
-            // then: it holds what it acknowledged, and of what was under way a first part
+            // then: the server holds all acknowledged requests, plus a prefix of those in flight
             reconcile(clients, channel);
 
-            // and: it serves on
+            // and: it keeps serving
             clients.connectChunks(channel);
             reserve(clients, channel, 2, () -> {});
             reconcile(clients, channel);
@@ -64,7 +64,7 @@ class StoppedServerIT {
                 connect(clients, channel);
                 reserve(clients, channel, 1, () -> stop(server, LONG_STOP_NS));
 
-                // then: it cannot go on, and says so
+                // then: the server exits, and names the stall as the cause
                 assertThat(server.awaitExit()).isNotZero();
                 assertThat(server.output())
                         .anySatisfy(line ->
@@ -85,7 +85,7 @@ class StoppedServerIT {
         clients.connectChunks(channel);
     }
 
-    /** Loads the server, does something to it in the midst of it, and forgets the session. */
+    /** Runs reservations in a new session, runs the action while requests are in flight, and closes the session. */
     private void reserve(
             final FaultClients clients, final String channel, final long version, final Runnable inTheMidst) {
         try (ReservationLoad load =

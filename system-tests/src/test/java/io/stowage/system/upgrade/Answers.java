@@ -8,10 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** Answers of a server to the queries of a scenario, and how those of another one differ. */
+/** A server's replies to a list of queries, for comparing the state that two versions or runs report. */
 record Answers(List<String> questions, List<JsonNode> replies) {
     /**
-     * Time and log go on, the members of a cluster run at ports that are free here, and the level of the rules is that of the program unless it is held. All else is the state.
+     * The fields that depend on the run instead of the stored state, and are not compared: time and log position
+     * advance, members use whichever ports are free, and the feature level follows the build unless it is held.
      */
     private static final Set<String> OF_THE_RUN = Set.of(
             "position",
@@ -40,15 +41,16 @@ record Answers(List<String> questions, List<JsonNode> replies) {
         return new Answers(asked, answered);
     }
 
-    /** The reply to a question. */
+    /** Returns the reply to a query. */
     JsonNode to(final String question) {
         return replies.get(questions.indexOf(question));
     }
 
     /**
-     * What later answers to the same questions lack, or say otherwise. They may have more fields, and more settings.
+     * Returns the fields that are missing or different in later replies to the same queries. New fields, new settings
+     * and the given corrections are allowed.
      *
-     * @return a line each; empty where everything is still there.
+     * @return a line for each difference; empty if there is none.
      */
     List<String> changedIn(final Answers later, final Set<Correction> corrections) {
         final List<String> changes = new ArrayList<>();
@@ -84,7 +86,10 @@ record Answers(List<String> questions, List<JsonNode> replies) {
         }
     }
 
-    /** An unpacked recording is a copy, and starting on a copy outdates all spread reports once. */
+    /**
+     * Returns whether the difference is a safety version that rose by one. That is expected: an unpacked recording is a
+     * copy, and starting from a copy invalidates all spread reports once.
+     */
     private static boolean isRaisedByRestore(final String where, final JsonNode then, final JsonNode now) {
         return where.endsWith(" safetyVersion") && now.isNumber() && now.longValue() == then.longValue() + 1;
     }

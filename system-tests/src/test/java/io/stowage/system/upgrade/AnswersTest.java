@@ -6,7 +6,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What counts as a difference between two versions. */
+/** Tests which differences between the query replies of two versions are reported. */
 class AnswersTest {
     private static final String SPACE = "{\"command\":\"space\"}";
     private static final Answers THEN =

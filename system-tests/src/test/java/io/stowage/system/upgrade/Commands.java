@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What people do by the command line of one build at the server of another: an agent, reservations, listings. */
+/**
+ * Checks that the command line of one build works against a server of another build: an agent, allocations and
+ * listings.
+ */
 final class Commands {
     private static final JsonMapper JSON = new JsonMapper();
     private static final int CHUNKS = 3;
@@ -40,7 +43,7 @@ final class Commands {
     private final List<String> reach;
     private final Path scratch;
 
-    /** Options that lead to the server come with every command. */
+    /** Prepares a run. {@code reach} holds the connection options that are added to every command. */
     Commands(final Program program, final Program server, final List<String> reach, final Path scratch) {
         this.program = program;
         this.server = server;
@@ -48,7 +51,7 @@ final class Commands {
         this.scratch = scratch;
     }
 
-    /** Goes through all of it. */
+    /** Starts an agent, allocates extents, compares the listings of both builds, and frees the extents. */
     void work() {
         final List<String> agent = new ArrayList<>(List.of("agent", "--data-ip", "127.0.0.1"));
         for (int chunk = 1; chunk <= CHUNKS; chunk++) {
@@ -89,7 +92,10 @@ final class Commands {
         }
     }
 
-    /** Both builds' commands show the same rows, and no field is missing in one that the released one has. */
+    /**
+     * Asserts that a listing has the same number of rows in both builds, and that the current build prints every field
+     * of the released one, with the same JSON type.
+     */
     private void compare(final List<String> list) {
         final List<JsonNode> here = rows(program, list);
         final List<JsonNode> there = rows(server, list);

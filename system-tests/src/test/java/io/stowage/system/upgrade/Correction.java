@@ -4,36 +4,39 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a released version answered wrongly, so that later ones answer otherwise: at each level of the rules, or once it has risen. */
+/**
+ * Query fields that a released version computed wrongly, and that may therefore differ from its recordings. A
+ * correction applies either at every feature level ({@code HOLD}) or only after the level has risen ({@code AUTO}).
+ */
 enum Correction {
-    /** Of a chunk with two tiers each row had the segments of both. */
+    /** For a chunk with two tiers, each tier's row counted the segments of both. */
     SEGMENTS_OF_THE_TIER("0.2", Opening.HOLD, "space", "segments"),
 
-    /** Version 0.1 wrote down what it never enabled: whoever has capabilities tells them again. */
+    /** Version 0.1 stored chunk capabilities that it never enabled. Chunks report them again after the upgrade. */
     CAPABILITIES_OF_CHUNKS("0.2", Opening.AUTO, "chunks", "capabilities"),
 
-    /** What was kept for a rebuild had room in it that new data could never take. */
+    /** The rebuild headroom included space that new data could never have used. */
     ROOM_KEPT("0.2", Opening.HOLD, "headroom", "keptBytes"),
 
-    /** New data was refused for a rebuild at any price. */
+    /** The space for new data was too small, because rebuild headroom was kept whatever it cost. */
     ROOM_FOR_NEW_DATA("0.2", Opening.AUTO, "headroom", "newBytes"),
 
-    /** The same in pairs. */
+    /** The error of {@link #ROOM_FOR_NEW_DATA}, counted in two-segment extents. */
     EXTENTS_OF_TWO("0.2", Opening.AUTO, "headroom", "extentsOfTwo"),
 
-    /** The same in threes. */
+    /** The error of {@link #ROOM_FOR_NEW_DATA}, counted in three-segment extents. */
     EXTENTS_OF_THREE("0.2", Opening.AUTO, "headroom", "extentsOfThree"),
 
-    /** The domain that is kept for. */
+    /** The failure domain for whose loss rebuild headroom is kept, which changes with {@link #ROOM_FOR_NEW_DATA}. */
     DOMAIN_KEPT("0.2", Opening.AUTO, "headroom", "kept"),
 
     /** A pool with no more nodes than an extent has segments seemed to have space to rebuild in. */
     WORST_LOSS("0.3", Opening.AUTO, "headroom", "lossRebuiltBytes", "lossMissingBytes"),
 
-    /** A failing disk in a small pool was not emptied, so all targets of that pool were others. */
+    /** A failing disk in a small pool was not drained, which affected all balance targets of that pool. */
     TARGETS("0.3", Opening.AUTO, "targets", "targetBytes", "role"),
 
-    /** What balance concludes from these targets. */
+    /** The balance figures that are derived from the corrected {@link #TARGETS}. */
     BALANCE_BY_TARGETS(
             "0.3",
             Opening.AUTO,
@@ -46,17 +49,17 @@ enum Correction {
             "offPpm",
             "boundChunks"),
 
-    /** What the preview of a drain concludes from them. */
+    /** The figures of a drain preview that are derived from the corrected {@link #TARGETS}. */
     DRAIN_BY_TARGETS("0.3", Opening.AUTO, "drain", "busiestBytes", "fullestAfterPpm"),
 
-    /** Lease owners were ranked without their running sinks. */
+    /** The ranking of lease owners ignored their running sinks. */
     ORDER_OF_LEASE_OWNERS("0.3", Opening.AUTO, "leaseOwner", "ranked");
 
     private final String lastWrong;
     private final Opening since;
     private final String query;
 
-    @SuppressWarnings("ImmutableEnumChecker") // made by Set.of
+    @SuppressWarnings("ImmutableEnumChecker") // Set.of returns an immutable set.
     private final Set<String> fields;
 
     Correction(final String lastWrong, final Opening since, final String query, final String... fields) {
@@ -66,7 +69,7 @@ enum Correction {
         this.fields = Set.of(fields);
     }
 
-    /** All that show in a recording that is opened so. */
+    /** Returns the corrections that apply when a recording is opened with the given {@code upgrade.level}. */
     static Set<Correction> of(final Recording recording, final Opening opening) {
         final String version = recording.version().getFileName().toString();
         return Stream.of(values())
@@ -75,7 +78,7 @@ enum Correction {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Whether it is in this field of the rows that this query lists. */
+    /** Returns whether this correction covers the given field of the given query. */
     boolean isOf(final String asked, final String name) {
         return query.equals(asked) && fields.contains(name);
     }

@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A cluster of released members that goes over to this build and back, member by member, and in the end to this build for good, while a
- * client keeps a ledger of what was acknowledged. A member is ended in order and started again by the other program; those that do not
- * lead come first. After each one the cluster must hold the whole ledger, and in the end all members must have the same history.
+ * Runs rolling upgrades from a released version to this build and back, and then a final upgrade, under load. Each
+ * member is stopped gracefully and restarted with the other build, followers first. After each restart the cluster must
+ * hold every acknowledged reservation, and at the end all members must have the same history.
  */
 public final class MemberUpgrade {
     private static final int SOME = 200;
@@ -27,7 +27,7 @@ public final class MemberUpgrade {
     private long plainNs;
     private long upgradeNs;
 
-    /** Of running members. */
+    /** Prepares the upgrade of a cluster that is already running the released version. */
     public MemberUpgrade(
             final MemberFleet members, final Versions versions, final long seed, final Consumer<String> progress) {
         this.members = members;
@@ -37,12 +37,12 @@ public final class MemberUpgrade {
     }
 
     /**
-     * What was seen.
+     * The results of a run.
      *
-     * @param restarts     members that were ended and started.
-     * @param acknowledged requests; none of them was lost.
-     * @param plainNs      longest time without an answer where a leader was started again by its own program.
-     * @param upgradeNs    the same where any member was started by another one.
+     * @param restarts the number of member restarts.
+     * @param acknowledged the number of acknowledged requests, none of which was lost.
+     * @param plainNs the longest time without a reply while a leader was restarted with the same build.
+     * @param upgradeNs the longest time without a reply while any member was restarted with a different build.
      */
     public record Counts(int restarts, long acknowledged, long plainNs, long upgradeNs) {
         @Override
@@ -58,7 +58,7 @@ public final class MemberUpgrade {
         }
     }
 
-    /** So many times there and back, then over for good. */
+    /** Upgrades and rolls back the given number of times, and then upgrades permanently. */
     public Counts run(final int times) {
         final long acknowledged;
         try (FaultClients clients = new FaultClients();
@@ -84,7 +84,7 @@ public final class MemberUpgrade {
         return new Counts(restarts, acknowledged, plainNs, upgradeNs);
     }
 
-    /** What any cluster does without an upgrade, to compare with. */
+    /** Restarts the leader with the same build, as a baseline for the downtime of an upgrade. */
     private void changeLeader(final ClusterLoad load) {
         final int leader = members.awaitLeader();
         plainNs = Math.max(plainNs, restart(leader, members.program(leader), "its own program", load));
@@ -98,7 +98,7 @@ public final class MemberUpgrade {
         }
     }
 
-    /** The next start has to read it, whoever wrote it. */
+    /** Takes a snapshot, so that the next start must load it, whichever build wrote it. */
     private void saveState() {
         progress.accept(
                 members.command("cluster", "snapshot", "--dir", members.root().toString())
@@ -107,9 +107,9 @@ public final class MemberUpgrade {
 
     private long restart(final int member, final Program program, final String name, final ClusterLoad load) {
         final boolean leads = members.awaitLeader() == member;
-        // The chunks' longest time without an answer counts from here.
+        // Reset the chunks' longest time without an acknowledgement.
         load.awaitChunks();
-        // Its session must be open: before its first answer no time is taken.
+        // Get some replies first, because gaps are measured only from a session's first reply on.
         load.answers(SOME);
         final int before = load.acknowledged();
         final CompletableFuture<Void> restarted = CompletableFuture.runAsync(() -> members.restart(member, program));

@@ -17,8 +17,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * The program of the next version of the schema: a field is appended to what clients send, to what the host writes into the log and to
- * what a leader tells of a session, a message is added, and everything that speaks the schema is built anew from its sources.
+ * Builds Stowage with a simulated next schema version, to test forward compatibility. It appends a field to some client
+ * commands, log entries and session messages, adds a new message, and recompiles the codecs, engine, client and server.
  */
 final class NextSchema {
     private static final Path ROOT = Path.of("..");
@@ -29,7 +29,7 @@ final class NextSchema {
 
     private NextSchema() {}
 
-    /** Builds it; gives back classes that belong before all others on a class path. */
+    /** Builds the next version, and returns its class directory, which must come first on the class path. */
     static Path build(final Path scratch) {
         try {
             final Path classes = Files.createDirectories(scratch.resolve("classes"));
@@ -85,7 +85,7 @@ final class NextSchema {
         return text.replace(old, by);
     }
 
-    /** As the module of the codecs does it. */
+    /** Runs the SBE generator with the options of the {@code codecs} module. */
     private static void generate(final Path schema, final Path generated) throws IOException {
         final List<String> command = new ArrayList<>(List.of(
                 Subprocess.JAVA,
@@ -134,7 +134,9 @@ final class NextSchema {
         }
     }
 
-    /** What was generated would otherwise be taken for the next version without being it. */
+    /**
+     * Asserts that the generated code has the next schema version, so that the test cannot pass with the current one.
+     */
     private static void requireNext(final Path generated) throws IOException {
         final String version = "SCHEMA_VERSION = " + (MessageHeaderDecoder.SCHEMA_VERSION + 1) + ';';
         final Path header =

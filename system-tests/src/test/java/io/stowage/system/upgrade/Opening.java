@@ -3,14 +3,14 @@ package io.stowage.system.upgrade;
 import java.util.List;
 import java.util.Locale;
 
-/** What the program of now does with the rules by which an older version decided: {@code upgrade.level}. */
+/** The {@code upgrade.level} with which this build opens a data directory of an older version. */
 enum Opening {
-    /** It keeps to them, and the state is that of then to the byte. */
+    /** Keeps the older feature level, so that the state stays byte for byte the same. */
     HOLD,
-    /** It goes over to its own. */
+    /** Raises the feature level to this build's newest. */
     AUTO;
 
-    /** Options of the command. */
+    /** Returns the command-line options that select this mode. */
     List<String> options() {
         return List.of("-D", "upgrade.level=" + name().toLowerCase(Locale.ROOT));
     }

@@ -28,8 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A week of work on a cluster of real processes with secrets and TLS, with an agent, the example's block store and its users writing. At each step {@code health} says what is wrong, the
- * commands of its hints are run as they stand, and they lead back to OK. No user sees a wrong byte or an error.
+ * Runs a week's worth of operator tasks on a cluster of real processes with secrets and TLS, with an agent and the
+ * example block store under load. At each step {@code health} must report any problem, and the commands in its hints,
+ * run verbatim, must make the cluster healthy again. No workload may see wrong data or an I/O error.
  */
 @Tag("long")
 class OperatorsWeekIT {
@@ -70,7 +71,10 @@ class OperatorsWeekIT {
         }
     }
 
-    /** Its programs list the members that will be added too, so they need no restart for them. */
+    /**
+     * Starts the block store over TLS. Its channel already lists the members that are added later, so its processes
+     * need no restart then.
+     */
     private BlockStore overTls(final MemberFleet fleet) throws IOException {
         fleet.awaitCaughtUp();
         final String channel = IntStream.range(0, MemberFleet.MOST_MEMBERS)
@@ -97,7 +101,7 @@ class OperatorsWeekIT {
 
         void replaceADeadDisk() throws IOException {
             final Daemon daemon = fullest();
-            // What a daemon finds where its disk was.
+            // To the daemon, a missing directory looks like a dead disk.
             Files.move(daemon.directory, scratch.resolve("dead disk"));
 
             finding("DISK_GONE", "");
@@ -170,7 +174,10 @@ class OperatorsWeekIT {
             }
         }
 
-        /** The node that joins after the backup is not in it, and has data by the time of the restore. */
+        /**
+         * Takes a backup, kills all members, and restores the cluster. One node is added after the backup, and holds
+         * data by the time of the restore.
+         */
         void restoreABackup() throws IOException {
             final Path backup = scratch.resolve("backup");
             final Path old = scratch.resolve("old members");
@@ -220,7 +227,9 @@ class OperatorsWeekIT {
                     .toList();
         }
 
-        /** Waits until health has a finding with some words in its summary. */
+        /**
+         * Waits until {@code health} reports a finding with this code whose summary contains the text, and returns it.
+         */
         private JsonNode finding(final String code, final String words) {
             final List<JsonNode> found = new ArrayList<>();
             store.await(() -> {
@@ -237,7 +246,10 @@ class OperatorsWeekIT {
             return finding;
         }
 
-        /** Runs the command of the hint that begins so, and answers its question with yes. */
+        /**
+         * Runs the command in a finding's hint that starts with {@code choice}, adding {@code --yes} if it needs
+         * confirmation.
+         */
         private void follow(final JsonNode finding, final String choice) {
             final List<String> commands = COMMAND.matcher(finding.get("hint").asString())
                     .results()

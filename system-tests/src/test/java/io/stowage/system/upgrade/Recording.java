@@ -13,11 +13,13 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import tools.jackson.databind.JsonNode;
 
-/** What {@code released/record} kept of servers of a released version: their data directories, and what they answered last. */
+/**
+ * The data directories and final query replies of a released version, as saved by the {@code released/record} script.
+ */
 record Recording(Path version, String name) {
     private static final Path ALL = Path.of("..", "tools", "src", "test", "resources", "released");
 
-    /** The recording of this name of each released version that has one. */
+    /** Returns the recording with this name from each released version that has one. */
     static List<Recording> ofAllVersions(final String name) {
         try (Stream<Path> there = Files.list(ALL)) {
             return there.filter(version -> Files.exists(version.resolve(name).resolve("data.zip")))
@@ -29,7 +31,10 @@ record Recording(Path version, String name) {
         }
     }
 
-    /** Puts the data directories where a server can use them. Only their owner may read them, as secrets have to be. */
+    /**
+     * Extracts the data directories into {@code target}. Only the owner may read the files, as the server requires for
+     * secrets.
+     */
     void unpack(final Path target) {
         final FileAttribute<?> file =
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
@@ -47,22 +52,22 @@ record Recording(Path version, String name) {
         }
     }
 
-    /** Scenario of queries that the version answered. */
+    /** Returns the recorded queries, as a scenario with one query per line. */
     String questions() {
         return read(version.resolve("questions.jsonl"));
     }
 
-    /** What the version answered, a line for each question. */
+    /** Returns the released version's replies to the recorded queries. */
     Answers answers() {
         return Answers.of(questions(), read(folder().resolve("answers.jsonl")));
     }
 
-    /** What {@code journal verify} of the version said of each data directory. */
+    /** Returns the released version's {@code journal verify} output for each data directory. */
     List<JsonNode> journals() {
         return read(folder().resolve("journal.jsonl")).lines().map(Cli::parse).toList();
     }
 
-    /** What {@code config show --effective} of the version said. */
+    /** Returns the released version's output of {@code config show --effective}. */
     JsonNode settings() {
         return Cli.parse(read(folder().resolve("settings.json")));
     }

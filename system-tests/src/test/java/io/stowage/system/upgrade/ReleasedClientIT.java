@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A fleet of clients at servers of which one was released before the other: what the server counts is what the clients hold. */
+/**
+ * Tests released SDKs against this build's servers, and this SDK against released servers. The server's accounting must
+ * match the clients' tables.
+ */
 @Tag("long")
 @Timeout(1_200)
 class ReleasedClientIT {
@@ -36,7 +39,7 @@ class ReleasedClientIT {
         serve(release.build(), FleetProcess.present());
     }
 
-    /** Released clients work at released members, at members of both kinds, and in the end at those of this build. */
+    /** Released clients must keep working before, during and after a rolling upgrade of the members. */
     @ParameterizedTest
     @EnumSource
     void shouldServeReleasedClientsInAClusterThatIsUpgraded(final ReleasedProgram release) {

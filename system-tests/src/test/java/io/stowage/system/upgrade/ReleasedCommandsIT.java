@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The command line and the agent of one build at a server of another one. */
+/** Tests the command line and agent of this build against released servers, and the reverse. */
 @Tag("long")
 @Timeout(900)
 class ReleasedCommandsIT {
@@ -57,7 +57,7 @@ class ReleasedCommandsIT {
     private void useCluster(final Program commands, final Program server) throws IOException {
         try (MemberFleet members = new MemberFleet(server, Files.createDirectory(scratch.resolve("members")))) {
             members.awaitLeader();
-            // Clients get no secrets of single members, which 0.1 does not know.
+            // Remove the per-member secrets, which clients do not need and version 0.1 does not recognise.
             final Path ofClients = Files.copy(members.directory(0).resolve("secrets"), scratch.resolve("secrets"));
             Files.write(
                     ofClients,

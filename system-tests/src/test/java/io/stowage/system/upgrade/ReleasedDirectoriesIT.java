@@ -16,12 +16,15 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/** Whoever has a data directory that a released version wrote opens it with this one, and finds everything. */
+/** Tests that this build opens the data directories and backups of released versions without losing any state. */
 @Timeout(600)
 @Tag("sized")
 @Tag("slow")
 class ReleasedDirectoriesIT {
-    /** A chunk keeps alive; a copy that ran under the old version ends; an extent manager takes more, and reports. */
+    /**
+     * Commands to run after the upgrade: a keepalive, the completion of a copy that began under the old version, a
+     * reservation and a space report.
+     */
     private static final String MORE = """
             {"command":"keepAlive","chunk":1,"incarnation":9000000000001,"fence":"none",\
             "tiers":{"CAPACITY":{"total":274877906944,"thinUsed":{"NORMAL":4194304}},"PERFORMANCE":{"total":34359738368}}}
@@ -36,7 +39,10 @@ class ReleasedDirectoriesIT {
             {"expect":{"result":"OK"}}
             """;
 
-    /** An unpacked recording is a copy, whose extent managers will never report. */
+    /**
+     * Disables the wait for space reports after a restore. An unpacked recording counts as a restored copy, and its
+     * extent managers will never report.
+     */
     private static final String NO_WAIT = "{\"command\":\"setConfig\",\"key\":\"RESTORE_WAIT_MS\",\"value\":0}\n";
 
     private static final String TAKEN = "{\"command\":\"reservations\",\"em\":5}";
@@ -103,7 +109,10 @@ class ReleasedDirectoriesIT {
         }
     }
 
-    /** As the manual says it: configuration and secrets stay, and each member gets the same backup in place of its state. */
+    /**
+     * Restores as the manual describes: each member keeps its configuration and secrets, and its state is replaced with
+     * the same backup.
+     */
     @ParameterizedTest(name = "{0}, upgrade.level {1}")
     @MethodSource("backups")
     void shouldGoOnFromABackupOfAReleasedCluster(final Recording backup, final Opening opening) {
@@ -122,7 +131,7 @@ class ReleasedDirectoriesIT {
         }
     }
 
-    /** Replayed by the rules that wrote them, journals give the state of then, and so do snapshots. */
+    /** Replayed at the feature level that wrote them, journals and snapshots must reproduce the recorded state. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("journals")
     void shouldReplayWhatAReleasedVersionWrote(final Recording recording) {

@@ -17,11 +17,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/** The configuration file and the agent's file that a released version wrote are those of this one. */
+/** Tests that this build accepts the configuration file and the agent's state file of each released version. */
 @Timeout(600)
 @Tag("slow")
 class ReleasedFilesIT {
-    /** The script that records puts it in place of the folder in which it worked. */
+    /** The placeholder that the recording script substitutes for its working directory. */
     private static final String RECORDED_IN = "/var/lib/stowage";
 
     private static final String CHUNKS = "{\"command\":\"chunks\"}";

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster under load goes over to a program with the next schema, member by member: nothing is lost, all have the same journal. */
+/**
+ * Tests a rolling upgrade under load to a build with the next schema version. Nothing may be lost, and all members must
+ * end with the same journal.
+ */
 @Tag("long")
 class RollingUpgradeIT {
     @TempDir

@@ -28,7 +28,10 @@ import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
-/** The manual's procedures for the members and certificates of a {@link MemberFleet#secure} fleet. */
+/**
+ * Carries out the manual's procedures for members, agents and certificates on a cluster created by
+ * {@link MemberFleet#secure}.
+ */
 final class SecureSetup implements AutoCloseable {
     /** The CA file of the block store's programs, in the scratch directory. */
     static final String STORE_CA = "store-ca.crt";
@@ -45,7 +48,7 @@ final class SecureSetup implements AutoCloseable {
         this.agentDirectory = scratch.resolve("agent");
     }
 
-    /** Followers first. */
+    /** Upgrades the members to this build one at a time, followers first, and waits for the newest feature level. */
     void upgrade() {
         final int leader = fleet.awaitLeader();
         IntStream.rangeClosed(1, fleet.size())
@@ -53,7 +56,7 @@ final class SecureSetup implements AutoCloseable {
         fleet.awaitLevel(true);
     }
 
-    /** In a pool of its own, since no daemon serves its disk. */
+    /** Starts an agent. Its chunk gets a separate pool, because no storage daemon serves its disk. */
     void startAgent() throws IOException {
         fleet.command(
                 "pool",
@@ -91,7 +94,10 @@ final class SecureSetup implements AutoCloseable {
         restartAgent();
     }
 
-    /** The three steps of the manual. A failover then makes every client connect with the new files. */
+    /**
+     * Replaces the CA in the manual's three steps: trust both CAs, install the new certificates, and drop the old CA. A
+     * leadership transfer then makes every client reconnect with the new files.
+     */
     void rotateCa(final BlockStore store) throws IOException {
         final Path next = scratch.resolve("next");
         Cli.run("init", "--tls", "--members", fleet.list(fleet.size()), "--dir", next.toString())

@@ -7,8 +7,9 @@ import io.stowage.system.standalone.FaultCounts;
 import java.util.function.Consumer;
 
 /**
- * A server that is killed under load and started again by the other program: the released one, this build, and back as long as that is
- * held; in the last quarter by this build for good.
+ * Repeatedly kills a server under load, and restarts it alternately with a released version and with this build at a
+ * held feature level. In the last quarter of the rounds, this build runs without the hold, which makes the upgrade
+ * permanent.
  */
 public final class ServerUpgrade {
     private static final int PART_FOR_GOOD = 4;
@@ -21,7 +22,10 @@ public final class ServerUpgrade {
         this.kills = kills;
     }
 
-    /** After each start the server must hold what was acknowledged before it; in the end the released program must refuse its directory. */
+    /**
+     * Runs the given number of kills. After each restart the server must hold every acknowledged reservation, and at
+     * the end the released version must refuse the data directory.
+     */
     public static FaultCounts run(
             final Fault fault,
             final Versions versions,

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import tools.jackson.databind.JsonNode;
 
-/** The program of now on the data directories of a recording: a server that stands alone, or all members of a cluster. */
+/** Runs this build on the data directories of a recording: either a standalone server or all members of a cluster. */
 final class Servers implements AutoCloseable {
     private static final int MEMBERS = 3;
     private static final int PORTS_APART = 10;
@@ -26,8 +26,8 @@ final class Servers implements AutoCloseable {
     private final String address;
 
     /**
-     * Starts them. The members of a cluster are found at other ports than then: which ports are free here, nobody knew when they
-     * were recorded, and no log and no snapshot names them.
+     * Starts the servers. Members get free ports instead of the recorded ones, which works because neither the log nor
+     * snapshots contain them.
      */
     Servers(final Path root, final Opening opening) {
         directories = directories(root);
@@ -53,7 +53,10 @@ final class Servers implements AutoCloseable {
         }
     }
 
-    /** Data directories of a recording: its folder, or those of the members in it. */
+    /**
+     * Returns the data directories of an unpacked recording: those of its members, or {@code root} itself for a
+     * standalone server.
+     */
     static List<Path> directories(final Path root) {
         final List<Path> members = IntStream.range(0, MEMBERS)
                 .mapToObj(member -> root.resolve("member-" + member))
@@ -66,11 +69,14 @@ final class Servers implements AutoCloseable {
         return Answers.of(questions, run(questions));
     }
 
-    /** Members raise the level once all have agreed, which may be long after they answer. The modes follow at the next tick. */
+    /**
+     * Waits for the newest feature level, and then for one more tick, which updates the pool modes. Members raise the
+     * level only once all agree, which may be long after they start serving.
+     */
     private void awaitNewestLevel() {
         final long raisedMs =
                 awaitStatus("level", RulesLevel.NEWEST).get("time").longValue();
-        // A server raises the level during startup, which may be seconds before it begins to count towards a tick.
+        // A standalone server raises the level during startup, possibly seconds before its tick timer starts.
         final long servingMs = awaitStatus("time", raisedMs + 1).get("time").longValue();
         awaitStatus("time", servingMs + MORE_THAN_A_TICK_MS);
     }
@@ -102,12 +108,12 @@ final class Servers implements AutoCloseable {
                 .text();
     }
 
-    /** SIGKILL to all of them. */
+    /** Kills all servers with SIGKILL. */
     void kill() {
         processes.forEach(ServerProcess::kill);
     }
 
-    /** SIGTERM to all of them; returns when they have ended in order. */
+    /** Stops all servers with SIGTERM, and waits until they have exited. */
     void stop() {
         processes.forEach(ServerProcess::terminate);
         processes.forEach(ServerProcess::awaitExit);

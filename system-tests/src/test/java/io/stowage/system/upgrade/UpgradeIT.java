@@ -21,12 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a released program wrote is gone on with by this build, and as long as that is held, the other way round. */
+/** Tests upgrading from each released version to this build, and rolling back while the feature level is held. */
 @Tag("long")
 @Timeout(1_800)
 class UpgradeIT {
     private static final int KILLS = Integer.getInteger("tests.faults.upgrade-kills", 8);
-    /** Far beyond any change of a leader, on any machine. */
+    /** The longest acceptable downtime: far longer than a failover takes on any machine. */
     private static final long INTERRUPTION_NS = TimeUnit.SECONDS.toNanos(60);
 
     @TempDir
@@ -70,7 +70,10 @@ class UpgradeIT {
         assertThat(counts.upgradeNs()).isLessThan(INTERRUPTION_NS);
     }
 
-    /** The steps of docs/operating/upgrade.md for one server, with the setting in its file. */
+    /**
+     * Follows the steps of {@code docs/operating/upgrade.md} for a single server, with {@code upgrade.level} in its
+     * configuration file.
+     */
     @ParameterizedTest
     @EnumSource
     void shouldGoThereAndBackByTheStepsOfThePage(final ReleasedProgram release) throws IOException {
@@ -82,7 +85,7 @@ class UpgradeIT {
         ServerProcess.run(released, "init", "--dir", directory.toString());
         serve(released, directory, () -> set(released, directory, 7));
 
-        // 1. and 2.
+        // Steps 1 and 2: back up, and upgrade with the feature level held.
         copy(directory, copy);
         final String before = Files.readString(configuration);
         Files.writeString(configuration, before + "upgrade.level = hold\n");
@@ -92,15 +95,15 @@ class UpgradeIT {
             set(present, directory, 8);
         });
 
-        // 3., and back
+        // Step 3: roll back.
         Files.writeString(configuration, before);
         serve(released, directory, () -> requireSet(released, directory, 8));
 
-        // 4.
+        // Step 4: upgrade without the hold.
         serve(present, directory, () -> requireSet(present, directory, 8));
         new Versions(released, present, present).requireNoWayBack(directory);
 
-        // Back after the level has risen
+        // After the level has risen, a rollback needs the backup.
         serve(released, copy, () -> requireSet(released, copy, 7));
     }
 

@@ -15,23 +15,26 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * The programs that an upgrade is made of.
+ * The builds that an upgrade test switches between.
  *
- * @param released by an earlier version.
- * @param held     this build, told to leave the level of the rules, so that there is a way back.
- * @param present  this build, which raises the level.
+ * @param released an earlier release.
+ * @param held this build with {@code upgrade.level = hold}, which allows a rollback.
+ * @param present this build with its defaults, which raises the feature level.
  */
 public record Versions(Program released, Program held, Program present) {
-    /** What it says to use instead: version 0.1 has no name for it. */
+    /** The advice in an old version's refusal to start. Version 0.1 cannot name the required release. */
     private static final Pattern WAY_OUT = Pattern.compile("start (the newer release|Stowage [0-9.]+ or newer)");
 
-    /** Builds the released one where that was not done yet. */
+    /** Returns the builds for an upgrade from a release, building that release first if necessary. */
     public static Versions build(final ReleasedProgram released) {
         final Program present = Program.present();
         return new Versions(released.build(), present.with("upgrade.level=hold"), present);
     }
 
-    /** The level has risen in a directory that nobody uses: the released program says so, and leaves everything as it is. */
+    /**
+     * Asserts that the released version refuses a data directory whose feature level has risen, and changes no file in
+     * it. No server may be using the directory.
+     */
     void requireNoWayBack(final Path directory) {
         final Map<String, String> before = files(directory);
         try (ServerProcess refused =

@@ -13,17 +13,21 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The fleet of the demo at a server that somebody else does harm to: chunks that measure, extent managers that allocate, write, free and
- * report, each with a table of its own, which is the truth. Belongs to one thread.
+ * Runs the demo's simulated clients as the load of a fault test: chunks that send measurements, and extent managers
+ * that allocate, write, free and report. The extent managers' tables are the reference for checking the server's
+ * accounting. Not thread-safe.
  *
- * <p>It is in the package of the demo, whose classes are not public.
+ * <p>This class is in the demo's package, because the demo's classes are not public.
  */
 public final class FaultedFleet implements AutoCloseable {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(240);
-    /** Of all that is asked: chunks fill up, and whoever is refused gives back. */
+    /**
+     * The share of requests that are allocations. It is over half, so that chunks fill up; an extent manager that is
+     * refused frees space.
+     */
     private static final double ALLOCATION_SHARE = 0.7;
 
-    /** Some hundred extents fill all chunks, so that promises are made at their limits. */
+    /** So small that a few hundred extents fill all chunks, which exercises reservations at the capacity limit. */
     private static final long SMALLEST_CHUNK_BYTES = 4L << 30;
 
     private final Function<Role, SessionContext> sessions;
@@ -35,9 +39,9 @@ public final class FaultedFleet implements AutoCloseable {
     private long checks;
 
     /**
-     * Comes up, and waits for it.
+     * Connects all clients, and waits until they are ready.
      *
-     * @param sessions settings of a new session of a role.
+     * @param sessions creates the context of a new session for a role.
      */
     public FaultedFleet(
             final int chunkCount, final int emCount, final long seed, final Function<Role, SessionContext> sessions) {
@@ -55,7 +59,7 @@ public final class FaultedFleet implements AutoCloseable {
         await("not every extent manager came up", () -> ems.stream().allMatch(SimulatedEm::isReady));
     }
 
-    /** Allocates and frees until there is a reason to end. */
+    /** Allocates and frees until {@code isOver} returns true. Fails with the given message after a timeout. */
     public void work(final String otherwise, final BooleanSupplier isOver) {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!isOver.getAsBoolean()) {
@@ -68,44 +72,46 @@ public final class FaultedFleet implements AutoCloseable {
         }
     }
 
-    /** Requests for space that were answered. */
+    /** Returns the number of allocation requests that got a reply. */
     public long answers() {
         return figures.rttNs().getTotalCount();
     }
 
-    /** Requests for space whose outcome stayed unknown; a report makes that good. */
+    /** Returns the number of allocation requests whose outcome was unknown. A later space report settles them. */
     public long unknown() {
         return figures.unknown();
     }
 
-    /** Requests, or items of them, for which there was no space. */
+    /** Returns the number of requests or items that were refused for lack of space. */
     public long refused() {
         return figures.refused();
     }
 
-    /** Segments and extents that were given back. */
+    /** Returns the number of extents that were freed. */
     public long frees() {
         return figures.frees();
     }
 
-    /** Looks that were taken at all chunks. */
+    /** Returns the number of times that the accounting of all chunks was checked. */
     public long checks() {
         return checks;
     }
 
-    /** Requests for space that are under way. */
     public int allocationsInFlight() {
         return ems.stream().mapToInt(SimulatedEm::allocationsInFlight).sum();
     }
 
-    /** Asks the server about every chunk and tier: nothing is promised twice, and nothing that is there is forgotten. */
+    /** Asserts that no tier of any chunk is overcommitted, or has less space accounted than it stores. */
     public void check() {
         try (BlockingOperator operator = operator()) {
             check(operator);
         }
     }
 
-    /** Has everything answered and reported; then the server must count what is there, and nothing else. */
+    /**
+     * Waits for all replies, sends space reports, and then requires the server's accounting to match the extent
+     * managers' tables exactly.
+     */
     public void settle() {
         await("not every request was answered", () -> ems.stream().allMatch(SimulatedEm::isQuiet));
         ems.forEach(SimulatedEm::report);

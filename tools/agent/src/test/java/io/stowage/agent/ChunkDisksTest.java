@@ -51,7 +51,7 @@ class ChunkDisksTest {
         assertThat(disks.look(site).place()).isEqualTo(Place.EMPTY);
     }
 
-    /** A disk that is not mounted leaves the empty folder of the file system above. */
+    /** An unmounted disk leaves its mount point behind as an empty directory of the parent file system. */
     @Test
     void shouldNotTakeAFolderWithoutItsDiskForAnEmptyDisk() throws IOException {
         Files.delete(site.directory().resolve(ChunkIdentity.FILE));
@@ -80,7 +80,7 @@ class ChunkDisksTest {
         assertThat(look.text()).isEqualTo(site.directory() + " is on the disk of chunk 18 (10.0.0.7:10202)");
     }
 
-    /** Before version 0.3 nothing was written on a chunk's disk. */
+    /** Versions before 0.3 wrote no identity file on a chunk's disk. */
     @Test
     void shouldTakeADiskOfAnEarlierVersionIfItHasTheSizeThatWasPromised() throws IOException {
         Files.delete(site.directory().resolve(ChunkIdentity.FILE));

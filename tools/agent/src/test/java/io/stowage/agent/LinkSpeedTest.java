@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A link is slow below half of its best speed. */
+/** Checks that a network link counts as slow below half of the highest speed seen on it. */
 class LinkSpeedTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -4,7 +4,9 @@ import io.stowage.probe.FileSystemProbe;
 import io.stowage.probe.NodeProbe;
 import java.util.concurrent.TimeUnit;
 
-/** Takes no disk for silent because the machine is busy. */
+/**
+ * Creates file system probes with long timeouts, so that a busy test machine does not make a disk appear unresponsive.
+ */
 final class PatientProbe {
     private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(1);
 

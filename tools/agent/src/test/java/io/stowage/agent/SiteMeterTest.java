@@ -10,7 +10,7 @@ class SiteMeterTest {
 
     @Test
     void shouldSplitWhatIsAvailable() {
-        // 80 GiB less 4 GiB kept back, by 3, rounded down to a grain of half a GiB
+        // (80 GiB - 4 GiB reserve) / 3, rounded down to a multiple of 0.5 GiB
         assertThat(SiteMeter.promise(80 * GIB, 0, 3, 0)).isEqualTo(25 * GIB);
     }
 
@@ -36,7 +36,10 @@ class SiteMeterTest {
         assertThat(SiteMeter.promise(0, 0, 3, 25 * GIB)).isZero();
     }
 
-    /** Chunks that share a disk never promise more than there is, whatever they promised before. */
+    /**
+     * Chunks that share a disk never offer more in total than its available space plus their own usage, whatever they
+     * offered before.
+     */
     @Test
     void shouldNeverPromiseMoreThanThereIs() {
         final SplittableRandom random = new SplittableRandom(20261122);

@@ -83,7 +83,7 @@ class SitePlannerTest {
                 .isInstanceOf(AgentException.class)
                 .hasMessageStartingWith("cannot choose directories for new chunks, because the file system of " + gone
                         + " could not be read: ");
-        // What is there already needs no look.
+        // Existing chunks need no probe of the file system.
         final List<ChunkSite> known = List.of(new ChunkSite(10201, directory.resolve("a"), 0));
         assertThat(blind.extend(new AgentState(IP, known, 1), 1, 10201)).isEqualTo(known);
     }
@@ -116,7 +116,7 @@ class SitePlannerTest {
 
     @Test
     void shouldKnowDisksByWhatIsWrittenOnThem() throws IOException {
-        // given two disks that have changed places
+        // given two disks whose mount points have been swapped
         final ChunkSite a = new ChunkSite(10201, directory.resolve("a"), 5, 1, "/");
         final ChunkSite b = new ChunkSite(10202, directory.resolve("b"), 6, 2, "/");
         write(1, IP, 10201, "b");
@@ -163,7 +163,7 @@ class SitePlannerTest {
 
     @Test
     void shouldGiveTheDiskOfAnotherNodeAPortOfItsOwn() throws IOException {
-        // given it is in the place of a dead one, whose port it had there too
+        // given a disk from another node, mounted in place of a dead disk that had the same port
         final ChunkSite dead = new ChunkSite(10201, directory.resolve("a"), 5, 1, "/");
         write(9, "10.0.0.8", 10201, "a");
 

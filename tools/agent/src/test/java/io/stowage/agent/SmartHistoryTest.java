@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Readings are a minute apart. Each answer is the disk that is reported, and its errors. */
+/**
+ * Tests which disk of an array is reported as the worst. Each call of {@code read} advances the clock by a minute, and
+ * returns that disk's name and media error count.
+ */
 class SmartHistoryTest {
     private final SmartHistory history = new SmartHistory();
     private long nowNs;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** How the planner parses copy rates and rounds durations. */
+/** Tests how the planner parses copy rates and rounds durations. */
 class RatesAndTimesTest {
 
     @Test

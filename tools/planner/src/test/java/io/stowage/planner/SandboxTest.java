@@ -31,7 +31,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Loads inventories and copies of a server into the engine that the planner experiments on. */
+/** Tests loading inventories, and copies of a server's state, into the planner's sandbox engine. */
 class SandboxTest {
     private static final long TIB = 1L << 40;
 

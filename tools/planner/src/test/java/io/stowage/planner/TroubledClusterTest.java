@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Plans for clusters that are degraded, uneven or nearly full. */
+/** Tests the planner's forecasts for clusters that are degraded, unbalanced or nearly full. */
 class TroubledClusterTest {
     private static final WhatIf BALANCE = WhatIf.of("", "", "", "");
     private static final WhatIf LOSE_N0 = WhatIf.of("", "", "n0", "");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What people write to choose rows of a list. */
+/** Tests the {@code --where} conditions that filter the rows of a list. */
 class ConditionTest {
     private static final long NOW_MS = 1_000_000;
 

@@ -10,7 +10,10 @@ import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Text of users stays text in every line, table and page. */
+/**
+ * Checks that control characters in user-supplied text are escaped, so that they cannot manipulate the terminal or
+ * forge output lines.
+ */
 class PrintableTest {
     private static final char ESCAPE = 27;
     private static final String CLEARS_THE_SCREEN = "rack" + ESCAPE + "[2J";

@@ -6,7 +6,7 @@ import io.stowage.common.text.Look;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Columns are measured as a terminal shows them. */
+/** Checks that table columns are sized by display width in a terminal, not by string length. */
 class TableTest {
     private static final List<Column<String>> COLUMNS = List.of(
             Column.word("NAME", name -> name),

@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a restore or a conversion makes of the old settings and certificates. */
+/** Tests how {@code cluster restore} and {@code cluster adopt} carry over the old settings and certificates. */
 class AdoptedConfigurationTest {
     private static final String THREE = "0=alpha:5710,1=beta:5710,2=gamma:5710";
     private static final MemberEndpoints GROWN = MemberEndpoints.parse(THREE + ",3=delta:5710,4=delta:5720");

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What is made of members' own words, and what of those that say nothing. */
+/** Tests how the leader and each member's role are derived from the members' responses, including missing responses. */
 class MembersViewTest {
     private static final int NONE = MemberAnswer.NONE;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A standalone server is backed up over TLS while it runs. */
+/** Tests backing up a running standalone server over TLS, and restoring that backup. */
 @Timeout(300)
 class ServerBackupTest {
     @TempDir

@@ -1,4 +1,4 @@
-/** Tests of what the package of the same name does. */
+/** Tests of the {@code stowage cluster} commands. */
 @NullMarked
 package io.stowage.tools.cluster;
 

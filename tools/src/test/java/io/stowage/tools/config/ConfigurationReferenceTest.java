@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The configuration reference matches the code; {@code WRITE_REFERENCE=yes} in the environment regenerates it. */
+/**
+ * Checks that the configuration reference matches the code. Set {@code WRITE_REFERENCE=yes} in the environment to
+ * regenerate it.
+ */
 class ConfigurationReferenceTest {
     private final StringBuilder page = new StringBuilder();
 

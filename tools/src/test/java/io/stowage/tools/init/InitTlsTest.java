@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The certificates of {@code init --tls}, verified by the real {@code openssl}. */
+/** Tests the certificates that {@code init --tls} creates, verifying them with the real {@code openssl}. */
 class InitTlsTest {
     private static final String MEMBERS = "0=alpha:5710,1=10.0.0.2:5710,2=[fd00::3]:6710";
 

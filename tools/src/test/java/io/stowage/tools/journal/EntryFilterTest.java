@@ -28,7 +28,7 @@ class EntryFilterTest {
         return names;
     }
 
-    /** A field that names a chunk and is not looked at would hide what a filter should show. */
+    /** If the filter ignored a schema field that holds a chunk ID, it would hide entries that concern the chunk. */
     @Test
     void shouldLookAtEveryFieldThatNamesAChunk() {
         assertThat(fieldsThatAreDescribedAs(CHUNK))

@@ -1,4 +1,4 @@
-/** Tests of what journals are shown with. */
+/** Tests of the classes that filter and summarise journal entries. */
 @NullMarked
 package io.stowage.tools.journal;
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** The options of {@code plan} that supply what an inventory leaves open. */
+/** Tests the options of {@code plan} that supply information that is missing or ambiguous in an inventory. */
 class HintOptionsTest {
     private static final Path EXAMPLES = Path.of("planner/src/test/resources/inventories");
     private static final long TB = 1_000_000_000_000L;
@@ -83,7 +83,10 @@ class HintOptionsTest {
                 .containsExactly(new Disk("p", new Place("n1", "r1", "s1"), "p", 4_096, 3_072, Disk.State.DOWN, false));
     }
 
-    /** Each table has two disks of 1.92 TB that are half full, once the option is given that its refusal names. */
+    /**
+     * Each table is refused with a message that names an option. With that option, it parses as two half-full disks of
+     * 1.92 TB.
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             node,disks,disk size,used/a,2,1.92,50%                | --unit TB                   | --unit TB

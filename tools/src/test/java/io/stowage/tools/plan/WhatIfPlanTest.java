@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Unless a test has its own: four nodes in four racks, each with two disks of 10 TiB that are half full, and 3 replicas. */
+/**
+ * Tests the what-if options of {@code plan}. The default inventory has four nodes in four racks, each with two
+ * half-full 10 TiB disks, and 3 replicas.
+ */
 class WhatIfPlanTest {
     private static final double TIB = 1L << 40;
 
@@ -33,8 +36,8 @@ class WhatIfPlanTest {
         final JsonNode answer = ask("--add a rack --grow 1 TiB a day --speed 64MiB/s");
         final JsonNode pool = answer.at("/pools/0");
 
-        // 40 of 100 TiB: each of the two new disks gets 4, and new data may fill all but the tenth that a lost disk
-        // needs.
+        // 40 of 100 TiB are used, so each of the two new disks receives 4 TiB. New data may use the rest, except for 10
+        // TiB of headroom to rebuild one disk.
         assertTib(pool, "/after/capacityBytes", 100);
         assertTib(pool, "/balancedBytes", 8);
         assertTib(pool, "/after/newBytes", 50);
@@ -68,13 +71,13 @@ class WhatIfPlanTest {
         assertTib(one, "/drainedBytes", 10);
         assertThat(one.at("/after/fullestPpm").intValue()).isEqualTo(666_667);
 
-        // A third of all has no third node to stand on.
+        // With two nodes left, there is no node for the third replica, which is a third of the 40 TiB.
         final JsonNode two = pool("--drain a b");
         assertThat(two.get("missingNodes").intValue()).isEqualTo(1);
         assertTib(two, "/missingBytes", 40 / 3.0);
         assertThat(two.get("after").isNull()).isTrue();
 
-        // 60 TiB, and six disks that may be filled to 99 %.
+        // 60 TiB must fit on the six remaining disks, which may be filled to 99 %.
         fourNodes("75%");
         assertTib(pool("--drain a"), "/missingBytes", 0.6);
         assertThat(no("--drain a")).startsWith("It does not fit. It takes about 614 GiB more capacity");
@@ -102,7 +105,8 @@ class WhatIfPlanTest {
         assertTib(one, "/rebuiltBytes", 10);
         assertTib(one, "/loss/degradedBytes", 10);
 
-        // A quarter of the 40 / 3 TiB of data has no copy on d, and the 30 TiB hold all copies of 10 at most.
+        // Of the 40 / 3 TiB of user data, a quarter has no replica on d. The lost 30 TiB can hold all three replicas of
+        // at most 10 TiB.
         final JsonNode three = pool("--lose a,b,c");
         assertThat(three.at("/loss/lostForGood").stringValue()).isEqualTo("CERTAIN");
         assertTib(three, "/loss/leastLostBytes", 10 / 3.0);
@@ -118,7 +122,7 @@ class WhatIfPlanTest {
         table("node,size,used", "a,1TiB,30%");
         assertThat(pool("--lose a").at("/loss/lostForGood").stringValue()).isEqualTo("CERTAIN");
 
-        // These two cannot each hold one copy of everything.
+        // The two nodes' usage differs, so they cannot both hold a replica of everything.
         table("node,size,used", "a,1TiB,30%", "b,1TiB,15%");
         assertThat(pool("--lose a").at("/loss/lostForGood").stringValue()).isEqualTo("POSSIBLE");
 
@@ -244,7 +248,7 @@ class WhatIfPlanTest {
         assertThat(pool("--lose a").at("/loss/lostForGood").stringValue()).isEqualTo("NONE");
         assertTib(pool("--add 1 node"), "/after/usedBytes", 0.9);
 
-        // Two shards of 2+2 are left, and none is to spare.
+        // Only two shards of EC 2+2 remain, so losing another one loses data.
         assertThat(pool("--lose a --redundancy 2+2").at("/loss/lostForGood").stringValue())
                 .isEqualTo("CERTAIN");
 
@@ -277,7 +281,7 @@ class WhatIfPlanTest {
         return answer;
     }
 
-    /** The text of an answer that is no. */
+    /** Runs the plan, asserts the exit status for an infeasible plan, and returns the text output. */
     private String no(final String options) {
         final Cli.Result result = run(options);
         assertThat(result.status()).isEqualTo(4);
@@ -288,7 +292,10 @@ class WhatIfPlanTest {
         return text.replaceAll("\\s+", " ");
     }
 
-    /** Two hosts at 88.6 %, each with 20.3 MiB of data and the rest metadata, and a third whose OSD is out. */
+    /**
+     * Installs a Ceph inventory with two hosts that are 88.6 % full, each with 20.3 MiB of data and the rest metadata,
+     * and a third host whose OSD is out.
+     */
     private void undersizedCeph() throws IOException {
         Files.copy(
                 Path.of("planner/src/test/resources/inventories/ceph-osd-df-tree.json"),

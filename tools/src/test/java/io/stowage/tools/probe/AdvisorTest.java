@@ -20,7 +20,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a machine with two nodes of two cores, each with two threads: CPU 0-1 and 4-5 are node 0, 2-3 and 6-7 node 1. */
+/**
+ * Tests the tuning advice against fake {@code /sys} and {@code /proc} files. The machine has two NUMA nodes, each with
+ * two cores of two threads: CPUs 0-1 and 4-5 are on node 0, and CPUs 2-3 and 6-7 on node 1.
+ */
 final class AdvisorTest {
     private static final String CPUS = "sys/devices/system/cpu/";
     private static final String HUGE_PAGES = "sys/kernel/mm/transparent_hugepage/";

@@ -1,10 +1,10 @@
 package io.stowage.tools.released;
 
 /**
- * Something that a program built on a release relies on, and that is no longer so.
+ * A difference between the current code and a release that would break programs built on that release.
  *
- * @param what      as a user knows it: an option, a method, a field; {@link Corrections} name it the same way.
- * @param happened  the rest of the sentence.
+ * @param what the affected option, method or field, by the name that users know and that {@link Corrections} uses.
+ * @param happened how it changed, such as "is gone".
  */
 record Breach(String what, String happened) {
     @Override

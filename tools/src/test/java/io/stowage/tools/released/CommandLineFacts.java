@@ -18,7 +18,10 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** What scripts rely on: commands, their options and parameters, and exit statuses. */
+/**
+ * Describes the parts of the command line that scripts rely on: commands, options, parameters, health codes and exit
+ * statuses.
+ */
 final class CommandLineFacts {
     private final Facts facts = new Facts();
 
@@ -35,7 +38,9 @@ final class CommandLineFacts {
         return all.facts;
     }
 
-    /** Alerts name them. The page has all that the program knows. */
+    /**
+     * Adds the health codes, which users' alerts refer to. They are read from the reference page, which lists them all.
+     */
     private static void addHealthCodes(final Facts facts) {
         try (Stream<String> lines = Files.lines(Path.of("..", "docs", "reference", "health.md"))) {
             lines.filter(line -> line.startsWith("| `"))
@@ -57,7 +62,7 @@ final class CommandLineFacts {
     private void add(final String path, final CommandLine command) {
         facts.addNeeds(path, needed(command));
         for (final OptionSpec option : command.getCommandSpec().options()) {
-            // The root's lines stand for the options that all commands have.
+            // Options that all commands share are recorded only for the root command.
             final boolean isOfAll = option.inherited() || option.usageHelp() || option.versionHelp();
             if (!isOfAll || command.getParent() == null) {
                 for (final String name : option.names()) {
@@ -74,7 +79,10 @@ final class CommandLineFacts {
         }
     }
 
-    /** Of a group of options one is needed; which of them may stand alone is the group's affair. */
+    /**
+     * Returns the command's required options and parameters, except those in an argument group, which has its own rules
+     * for what is required.
+     */
     private static List<String> needed(final CommandLine command) {
         return command.getCommandSpec().args().stream()
                 .filter(argument -> argument.required() && argument.group() == null)
@@ -100,7 +108,8 @@ final class CommandLineFacts {
 
     private void addValues(final String name, final ArgSpec argument) {
         final Class<?> type = argument.auxiliaryTypes()[argument.auxiliaryTypes().length - 1];
-        // What the shell completes elsewhere are words among others.
+        // Only an enum's completion candidates are its complete set of values. For other types they are just
+        // suggestions.
         if (type.isEnum()) {
             argument.completionCandidates().forEach(value -> facts.add(name, "with " + value));
             return;
@@ -108,10 +117,10 @@ final class CommandLineFacts {
         if (type == int.class || type == Integer.class || type == long.class || type == Long.class) {
             facts.add(name, "with a whole number");
         } else if (type == double.class || type == Double.class) {
-            // A later version may take decimals where whole numbers were wanted.
+            // Record both, so that an option may change from integers to decimals without counting as a break.
             facts.add(name, "with a whole number", "with a decimal number");
         } else if (type == Named.class) {
-            // A later version may take names where ids were wanted.
+            // Record both, so that an option that took only IDs may also accept names without counting as a break.
             facts.add(name, "with a whole number", "with a text");
         } else {
             facts.add(name, "with a text");

@@ -16,15 +16,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What configuration files and environments rely on: keys, what they take, and what a value written in some way means. */
+/**
+ * Describes what configuration files and environment variables rely on: the keys, their accepted values, and the
+ * meaning of each value notation.
+ */
 final class ConfigurationFacts {
-    /** Keys that take one of some words; a new one of that kind needs a line here. */
+    /** The keys whose value is an enum constant. Add every new key of that kind here. */
     private static final Map<Key, Enum<?>[]> CHOICES = Map.of(
             Key.SERVER_IDLE, IdleStrategyKind.values(),
             Key.MEDIA_THREADING, ThreadingMode.values(),
             Key.JOURNAL_SYNC, SyncLevel.values());
 
-    /** Ways to write a value. What one of them means must never change. */
+    /** Sample notations for each kind of value. Their parsed values must never change. */
     private static final Map<Key.Kind, List<String>> WRITTEN = Map.of(
             Key.Kind.COUNT, List.of("50000"),
             Key.Kind.SIZE, List.of("65536", "64KiB", "256MiB", "1 GiB", "2GB"),
@@ -60,7 +63,7 @@ final class ConfigurationFacts {
                 ServerSettings.context(load(key, word), Path.of("unused"));
                 facts.add("value " + key.path() + " = " + word);
             } catch (final ToolException refused) {
-                // Not a value that a file may have.
+                // The configuration does not accept this constant, so there is nothing to record.
             }
         }
     }
@@ -97,7 +100,7 @@ final class ConfigurationFacts {
             try {
                 facts.add(name + " written " + text, Long.toString(ClusterSetting.value(key, text)));
             } catch (final IllegalArgumentException refused) {
-                // Not how such a value is written.
+                // This notation does not apply to this setting.
             }
         }
         for (long value = setting.minimum(); value <= Math.min(setting.maximum(), 8); value++) {

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Wrong results of a release that later versions correct. A line each: what it is, a colon, and the reason.
+ * The wrong results of a release that later versions have fixed, and that therefore do not count as breaking changes.
+ * The release's {@code corrections.txt} has one {@code WHAT: REASON} line for each.
  *
- * @param reasons by what was corrected, named as in a {@link Breach}.
+ * @param reasons the reason for each correction, keyed by the name that a {@link Breach} uses.
  */
 record Corrections(Map<String, String> reasons) {
     private static final String FILE = "corrections.txt";

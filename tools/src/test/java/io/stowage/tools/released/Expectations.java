@@ -4,19 +4,19 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a released scenario expects, less what was corrected since. */
+/** Removes from a released scenario the expectations that later versions have corrected. */
 final class Expectations {
     private Expectations() {}
 
     /**
-     * Takes out the fields whose results were wrong.
+     * Removes the corrected fields from an {@code expect} line, in place.
      *
-     * @param corrections that name them as in {@code expected space segments}.
-     * @return the line, or a comment where nothing is left to expect.
+     * @param corrections the corrections, which name a field like {@code expected space segments}.
+     * @return the line, or a comment line if no expectation remains.
      */
     static JsonNode without(final Corrections corrections, final String command, final JsonNode line) {
         final JsonNode expected = line.get("expect");
-        // With these two fields it is about the space of a chunk, whatever was asked before.
+        // An expectation with these two fields checks a chunk's space, regardless of the preceding command.
         final boolean isSpace = expected.has("chunk") && expected.has("tier");
         remove(corrections, "expected " + (isSpace ? "space" : command) + ' ', expected);
         return expected.size() > (isSpace ? 2 : 0)

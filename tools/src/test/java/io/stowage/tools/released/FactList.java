@@ -6,13 +6,16 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An interface that is described by {@link Facts}, in a text file. The present code is asked once, for all releases. */
+/**
+ * A compatibility check for an interface that is recorded as {@link Facts} in a text file. The current code's facts are
+ * computed once and reused for all releases.
+ */
 final class FactList implements Promise {
     private final String file;
     private final Source present;
     private @Nullable Facts facts;
 
-    /** Where facts come from. */
+    /** Computes the facts of the current code. */
     @FunctionalInterface
     interface Source {
         Facts facts() throws IOException;

@@ -8,9 +8,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What is true of an interface, as text: a line for each name that a program may use, with what holds for it, as in {@code stowage
- * chunk list --watch: alone, optional, with a number}. Whatever is added to an interface adds a line or a word, so a release is
- * kept as long as all of its lines and words are still there.
+ * A textual description of a public interface, for comparing versions. It has one line for each name that a program may
+ * use, followed by that name's properties, such as {@code stowage chunk list --watch: alone, with a whole number}.
+ * Extending an interface only adds names or properties, so the code is compatible with a release as long as all of the
+ * release's names and properties still apply.
  */
 final class Facts {
     private static final String AT_LEAST = "from ";
@@ -20,17 +21,17 @@ final class Facts {
 
     private final SortedMap<String, Set<String>> wordsByName = new TreeMap<>();
 
-    /** Adds a name, or more words to one that is there. */
+    /** Adds a name with the given properties, or adds the properties to an existing name. */
     void add(final String name, final String... words) {
         wordsByName.computeIfAbsent(name, _ -> new TreeSet<>()).addAll(List.of(words));
     }
 
-    /** Says that all numbers of a range are accepted; a later version may widen it. */
+    /** Records the range of accepted numbers. A later version may widen it, but not narrow it. */
     void addRange(final String name, final long minimum, final long maximum) {
         add(name, AT_LEAST + minimum, AT_MOST + maximum);
     }
 
-    /** Says what must be told with a name; a later version may do with less, and never wants more. */
+    /** Records the required arguments of a command. A later version may require fewer, but no additional ones. */
     void addNeeds(final String name, final List<String> needed) {
         add(name, NEEDS + (needed.isEmpty() ? NOTHING : String.join(" ", needed)));
     }
@@ -55,13 +56,13 @@ final class Facts {
         return lines;
     }
 
-    /** What of these is not true of the present ones. */
+    /** Returns a breaking change for each name that {@code present} lacks, or that has lost a property there. */
     List<Breach> missingIn(final Facts present) {
         final List<Breach> missing = new ArrayList<>();
         wordsByName.forEach((name, words) -> {
             final Set<String> now = present.wordsByName.get(name);
             if (now == null) {
-                // Of what is gone as a whole, the parts need not be told.
+                // Do not list the parts of an element that is already reported.
                 if (missing.stream().noneMatch(other -> isPart(name, other.what()))) {
                     missing.add(new Breach(name, "is gone"));
                 }

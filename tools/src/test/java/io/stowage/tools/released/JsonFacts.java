@@ -9,11 +9,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** What programs read: the fields that commands print with {@code --json}, asked of a cluster of one member. */
+/**
+ * Describes the fields that commands print with {@code --json}, by running the commands against a one-member cluster.
+ */
 final class JsonFacts {
     /**
-     * Command, and the arguments that it needs here; in the order in which they are run. With many extents, for a list that chance
-     * leaves empty has no fields: a chunk that is drawn twice has nobody to win against.
+     * The commands to run, in order, with their arguments. {@code alloc} requests many extents because an empty list
+     * reveals no fields, and the list of rival chunks in {@code explain} is empty whenever the random placement draws
+     * the same chunk twice.
      */
     private static final List<String> ASKED = """
             alloc                 | SERVER --replicas 3 --thick --count 20
@@ -59,7 +62,8 @@ final class JsonFacts {
 
     /** Commands whose JSON is not compared. */
     static final Set<String> NOT_ASKED = Set.of(
-            // They print a result and a position, as those do that are asked; each costs a session.
+            // These print a result and a position, like some of the commands that are run, and each would cost a
+            // session.
             "chunk cancel-removal",
             "chunk complete-removal",
             "chunk declare-lost",
@@ -86,10 +90,10 @@ final class JsonFacts {
             "rebalance pause",
             "rebalance resume",
             "rebalance window",
-            // They are empty where no agent runs.
+            // Their output is empty without a running agent.
             "capability list",
             "chunk peers",
-            // They need further members, or take long.
+            // These need more members, or take too long.
             "cluster adopt",
             "import",
             "cluster backup",
@@ -98,16 +102,18 @@ final class JsonFacts {
             "cluster transfer-leader",
             "demo",
             "sim",
-            // They run on the files of a server that stopped.
+            // These work on the files of a stopped server.
             "errors",
             "journal export-snapshot",
             "snapshot",
             // The same as 'explain'.
             "journal explain",
-            // What a machine is made of differs.
+            // Its output depends on the machine's hardware.
             "probe");
 
-    /** Too small to rebuild one of the others, so that there is a finding. */
+    /**
+     * Registers a node that is too small to rebuild any of the others, so that the health output contains a finding.
+     */
     private static final String SMALL_NODE = """
             {"command":"registerNode","name":"n4","dataIp":"10.0.0.4","zone":"z1","rack":"r3"}
             {"command":"registerChunk","ip":"10.0.0.4","port":10201}

@@ -3,9 +3,9 @@ package io.stowage.tools.released;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** Which fields some JSON has, and of what kind. */
+/** Records the structure of a JSON value: the path and type of each field. */
 final class JsonShape {
-    /** Objects whose names are no fields but data: commands of the log, tables of the engine. */
+    /** The objects whose keys are data (command names or engine table names) rather than fixed fields. */
     private static final Set<String> KEYED_BY_DATA =
             Set.of("stowage journal diff --json, field commands", "stowage journal replay --json, field rows");
 
@@ -35,7 +35,7 @@ final class JsonShape {
             case NUMBER -> facts.add(path, value.isIntegralNumber() ? "whole number" : "decimal number");
             case BOOLEAN -> facts.add(path, "true or false");
             case STRING -> facts.add(path, "text");
-            // A value that is missing has no kind.
+            // A null value reveals no type.
             default -> facts.add(path);
         }
     }

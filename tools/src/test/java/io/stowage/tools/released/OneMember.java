@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** A cluster of one member in this process: it answers all that a server does, and what only a cluster knows. */
+/**
+ * An in-process cluster with one member. It supports all commands of a standalone server, and the cluster-only ones as
+ * well.
+ */
 public final class OneMember implements AutoCloseable {
     private static final int PORTS = 10;
 
@@ -22,7 +25,7 @@ public final class OneMember implements AutoCloseable {
         this.members = members;
     }
 
-    /** In the folder {@code member-0} of another one, where the commands look for members. */
+    /** Starts the member in {@code root/member-0}, where commands that are given the root directory look for it. */
     public static OneMember launch(final Path root) {
         final String members = "0=localhost:" + FreePorts.inARow(PORTS);
         final ClusterMemberContext context = new ClusterMemberContext()
@@ -49,9 +52,9 @@ public final class OneMember implements AutoCloseable {
         return "cluster:" + members;
     }
 
-    /** Three nodes with a chunk each. */
+    /** Registers three nodes with one 1 TiB chunk each. */
     public void fill() {
-        // Nobody keeps the chunks alive after that, however long the commands take.
+        // The chunks send no further keepalives, and must not time out while the commands run.
         final StringBuilder scenario = new StringBuilder("""
                 {"command":"setConfig","key":"RECOVER_DELAY_MS","value":3600000}
                 {"command":"setConfig","key":"CHUNK_SESSION_TIMEOUT_MS","value":3600000}

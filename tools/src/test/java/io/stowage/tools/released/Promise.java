@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** One interface that programs are built on, and its part of a release's folder. */
+/** Records one public interface in a release's directory, and checks the current code against such a record. */
 interface Promise {
-    /** Describes the interface of the present code. */
+    /** Writes a description of the current code's interface into a new release's directory. */
     void write(Path folder) throws IOException;
 
     /**
-     * Compares the present code with a release.
+     * Compares the current code with the interface recorded in a release's directory.
      *
-     * @param corrections of its wrong results, which are no break.
-     * @return what programs built on that release miss now; none where all is well.
+     * @param corrections the release's wrong results, whose fixes do not count as breaking changes.
+     * @return the changes that break programs built on that release; empty if the code is compatible.
      */
     List<Breach> breaches(Path folder, Corrections corrections) throws IOException;
 }

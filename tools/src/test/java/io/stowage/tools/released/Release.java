@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 /**
  * A released version.
  *
- * @param name   as in {@code 0.1}.
- * @param folder with what it promised; never changed once it is there.
+ * @param name the version number, such as {@code 0.1}.
+ * @param folder the directory with its recorded interfaces, which never change after the release.
  */
 record Release(String name, Path folder) {
     static final Path RELEASES = Path.of("src", "test", "resources", "released");
@@ -25,9 +25,9 @@ record Release(String name, Path folder) {
     }
 
     /**
-     * Writes down what the present code promises.
+     * Records the current code's interfaces as a new release.
      *
-     * @throws IllegalArgumentException if there is a release of that name.
+     * @throws IllegalArgumentException if the name is not a version number, or that release already exists.
      */
     static void write(final Path releases, final String name, final List<Promise> promises) throws IOException {
         if (!name.matches("\\d+(\\.\\d+)+")) {

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Programs that were built on a released version keep working. {@code NEW_RELEASE=0.5} in the environment first writes down what
- * the present code promises, as a release of that name.
+ * Checks that the current code is compatible with the recorded interfaces of every release. With a variable such as
+ * {@code NEW_RELEASE=0.5} in the environment, it first records the current interfaces as that release.
  */
 @Timeout(300)
 class ReleasedInterfacesTest {

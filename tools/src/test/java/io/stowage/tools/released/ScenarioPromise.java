@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Scenario files: the lines that are accepted, the fields of their replies, and the scenarios of the release themselves, whose
- * expectations hold and whose logs have as many entries as they had.
+ * Checks the compatibility of the scenario format. A release's commands and reply fields must still exist, and its
+ * scenarios must still pass and produce the same number of log entries.
  */
 final class ScenarioPromise implements Promise {
     private static final List<Path> PRESENT = List.of(
@@ -87,7 +87,10 @@ final class ScenarioPromise implements Promise {
         }
     }
 
-    /** What follows a result that was corrected is otherwise too; the replies still have their fields. */
+    /**
+     * Runs an {@code expect} line, and ignores a failure if the scenario is listed as corrected. A corrected result
+     * changes later results too, but the scenario must continue so that the fields of its replies are checked.
+     */
     private static void expect(final ScenarioRunner runner, final String line, final boolean isCorrected) {
         try {
             runner.runLine(line);

@@ -12,8 +12,8 @@ import uk.co.real_logic.sbe.xml.MessageSchema;
 import uk.co.real_logic.sbe.xml.Type;
 
 /**
- * What programs know of a schema: where each field stands, what it is, and what each id and value means. New messages, values of
- * enumerations and fields at the end of a block leave all of that true.
+ * Describes what clients rely on in an SBE schema: each field's offset and type, and the meaning of each ID and enum
+ * value. Adding messages, enum values, or fields at the end of a block changes none of these facts.
  */
 record SchemaFacts(MessageSchema schema, Facts facts) {
     static SchemaFacts of(final MessageSchema schema) {
@@ -33,7 +33,7 @@ record SchemaFacts(MessageSchema schema, Facts facts) {
                             value.primitiveValue().toString()));
             facts.add("enumeration " + type.name(), constants.encodingType().primitiveName());
         } else if (type instanceof CompositeType composite) {
-            // Its length is a part of each message that has it, so that it cannot grow.
+            // A composite cannot grow, because its length is part of the layout of every message that contains it.
             facts.add("composite " + type.name(), composite.encodedLength() + " bytes");
             int offset = 0;
             for (final Type member : composite.getTypeList()) {
@@ -61,7 +61,10 @@ record SchemaFacts(MessageSchema schema, Facts facts) {
         }
     }
 
-    /** Groups and texts follow the fields, one after the other: an old program would take a new one for the next message's. */
+    /**
+     * Describes the sequence of groups and variable-length fields that follows the fixed fields. It must not change: an
+     * old client would mistake an added one for the start of the next message.
+     */
     private static String variable(final List<Field> fields) {
         final String names =
                 fields.stream().filter(SchemaFacts::isVariable).map(Field::name).collect(Collectors.joining(" and "));
@@ -86,7 +89,10 @@ record SchemaFacts(MessageSchema schema, Facts facts) {
                 : type.referencedName() == null ? type.name() : type.referencedName();
     }
 
-    /** Fields that a release lacks must say so, or its messages would be read beyond their end. */
+    /**
+     * Returns a breaking change for each field added since the release without a newer {@code sinceVersion}. A decoder
+     * would read such a field beyond the end of an old message.
+     */
     List<Breach> newIn(final MessageSchema released) {
         final List<Breach> unannounced = new ArrayList<>();
         for (final Message message : schema.messages()) {

@@ -12,7 +12,10 @@ import uk.co.real_logic.sbe.xml.MessageSchema;
 import uk.co.real_logic.sbe.xml.ParserOptions;
 import uk.co.real_logic.sbe.xml.XmlSchemaParser;
 
-/** The messages: a client of a release and a server of today read each other's, and so does a server an old log. */
+/**
+ * Checks the compatibility of the SBE schema, so that a released client and the current server can read each other's
+ * messages, and the server can read old logs.
+ */
 final class SchemaPromise implements Promise {
     private static final String FILE = "stowage-schema.xml";
 

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import uk.co.real_logic.sbe.xml.MessageSchema;
 
-/** How a schema may grow, and how not. */
+/** Tests which schema changes the compatibility check allows, and which it reports as breaking. */
 class SchemaPromiseTest {
     private static final String MESSAGE = "<sbe:message name=\"RemoveNode\" id=\"22\"";
     private static final String END_OF_THE_ONE_BEFORE = "  </sbe:message>\n\n  " + MESSAGE;

@@ -40,11 +40,11 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 
 /**
- * The classes that a program can name when it uses the SDK, as a compiler sees them: without code and without private members.
- * These are the public classes of the client, and those of the codecs that their signatures mention.
+ * Builds a jar of the SDK's API: class files with only public and protected members, and no method bodies. It contains
+ * the client's public classes, and the codec classes that their signatures refer to.
  */
 final class SdkJar {
-    /** Public only for the simulator. */
+    /** Classes that are public only for the simulator, and are not part of the API. */
     private static final Set<String> INTERNAL =
             Set.of("io/stowage/client/keeper/Keeper", "io/stowage/client/keeper/KeeperSettings");
 
@@ -96,7 +96,7 @@ final class SdkJar {
                     files.filter(path -> path.toString().endsWith(".class")).toList()) {
                 final ClassModel type = CLASS_FILE.parse(Files.readAllBytes(file));
                 final String name = type.thisClass().asInternalName();
-                // Classes within classes are mentioned by these.
+                // Nested classes are added through their enclosing class.
                 if (type.flags().has(AccessFlag.PUBLIC) && name.indexOf('$') < 0 && !INTERNAL.contains(name)) {
                     mentioned.add(name);
                 }
@@ -121,7 +121,10 @@ final class SdkJar {
         }
     }
 
-    /** What a class inherits from one that programs cannot name is its own to them, wherever it is written down. */
+    /**
+     * Returns a transform that removes the class's non-public superclasses and copies their visible methods into it. To
+     * a program, those methods belong to the public class, wherever they are declared.
+     */
     private static ClassTransform withInherited(final ClassModel type) throws IOException {
         final Map<String, MethodModel> inherited = new TreeMap<>();
         String parent = parentOf(type);

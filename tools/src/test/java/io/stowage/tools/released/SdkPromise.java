@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The classes of the SDK: a program that compiled and linked against a release does so with the present ones. */
+/** Checks that the SDK is source and binary compatible with a release. */
 final class SdkPromise implements Promise {
     private static final String FILE = "sdk.jar";
 

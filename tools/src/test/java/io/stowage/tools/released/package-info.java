@@ -1,7 +1,7 @@
 /**
- * What people rely on, compared with every released version. For programs: things are added to an interface, never taken away or
- * renamed. For data: directories that a version left behind are opened, and answer as they did then. All of it stands in
- * {@code src/test/resources/released}, a folder for each release.
+ * Compatibility tests against every released version: an interface may be extended, but nothing in it may be removed or
+ * renamed. The recorded interfaces are in {@code src/test/resources/released}, with one directory per release. Each
+ * release's data directories are kept there too, for the upgrade tests in {@code system-tests}.
  */
 @NullMarked
 package io.stowage.tools.released;

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the admin endpoint of one machine becomes on another. */
+/** Tests how a configured admin endpoint is rewritten for a member on another host. */
 class AdminEndpointTest {
     @ParameterizedTest
     @CsvSource(textBlock = """

@@ -25,7 +25,7 @@ class ClusterSettingTest {
         "ELEVATE_LIMIT, 16, 16, 16",
         "REBUILD_HEADROOM_MAX_PPM, auto, 0, AUTO",
         "REBUILD_HEADROOM_MAX_PPM, 10%, 100000, 10 %",
-        // What would be rounded is shown as it is.
+        // Values that a larger unit would round are shown exactly.
         "EXTENT_BYTES, 256MB, 256000000, '256,000,000 B'",
         "RECOVER_DELAY_MS, 1 d 1 h 1 min 1 s, 90061000, 90061 s",
         "MIN_SPREAD, \u201Cnode\u201D, 1, NODE",

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The configuration file of the distribution is that of the program. */
+/**
+ * Checks that the shipped {@code stowage.conf} matches the one that the code generates, and that the example for a
+ * member loads.
+ */
 class DefaultConfigurationTest {
     @Test
     void shouldShipTheFileThatTheProgramWrites() throws IOException {

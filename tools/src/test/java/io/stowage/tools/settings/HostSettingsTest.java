@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the configuration says is what a host runs with. */
+/**
+ * Checks that configured values reach the context of a standalone server or cluster member, and that values out of
+ * range are refused.
+ */
 class HostSettingsTest {
     @TempDir
     private Path directory;

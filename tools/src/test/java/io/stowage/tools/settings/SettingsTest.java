@@ -233,7 +233,7 @@ class SettingsTest {
 
     @Test
     void shouldLeaveTheVariablesOfTheLauncherToIt() throws IOException {
-        // given: those that its head explains
+        // given: the variables documented in the launcher script's header
         final Map<String, String> environment = Pattern.compile("(?m)^# +(STOWAGE_[A-Z]+) ")
                 .matcher(Files.readString(Path.of("..", "stowage")))
                 .results()

@@ -31,13 +31,19 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** An engine is brought into every state of a chunk, its node and its extent manager: only the good ones end in OK. */
+/**
+ * Tests the health findings of a real engine for every combination of chunk, node and extent manager state. Only the
+ * healthy combinations may be reported as OK.
+ */
 class AllStatesTest {
     private static final long MIB = 1 << 20;
     private static final long TIB = 1L << 40;
     private static final int EM = 21;
 
-    /** Has the segment, or the reservation, on chunk 1. */
+    /**
+     * The state of the extent manager. {@code HEARD} and {@code SILENT} have reported a segment on chunk 1;
+     * {@code BY_HAND} has only a reservation there, as after {@code stowage alloc}.
+     */
     enum Manager {
         NONE,
         HEARD,
@@ -54,7 +60,7 @@ class AllStatesTest {
                 for (final AdminState admin : EnumSet.complementOf(
                         EnumSet.of(AdminState.SBE_UNKNOWN, AdminState.NULL_VAL, AdminState.REMOVED))) {
                     for (final Manager manager : Manager.values()) {
-                        // Nothing can be reserved on a chunk that was never heard.
+                        // Nothing can be reserved on a chunk that has never sent a keepalive.
                         if (health != Health.INITIALIZING || manager != Manager.BY_HAND) {
                             check(health, isolation, admin, manager);
                         }
@@ -200,7 +206,10 @@ class AllStatesTest {
         }
     }
 
-    /** So many rows that the engine looks up those of the two chunks, instead of walking all. */
+    /**
+     * With this many space rows, the engine looks up those of the lost and the draining chunk instead of scanning them
+     * all.
+     */
     @Test
     void shouldCountAmongManyRows() {
         try (Site site = new Site(20, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, Manager.HEARD)) {
@@ -259,7 +268,10 @@ class AllStatesTest {
         }
     }
 
-    /** Nodes of one chunk each, on an engine in this thread. */
+    /**
+     * A test cluster with one chunk per node, on an engine that runs in the calling thread. Its scenario lines may use
+     * single quotes in place of double quotes.
+     */
     static final class Site implements AutoCloseable {
         private final EngineTarget engine = new EngineTarget(new Limits(32, 32, 2, 64, 4, 64, 64, 64), false);
         private final ScenarioRunner runner = new ScenarioRunner(engine);
@@ -331,7 +343,7 @@ class AllStatesTest {
             return this;
         }
 
-        /** The reply to a line. */
+        /** Runs a scenario line and returns its reply. */
         JsonNode reply(final String line) {
             return Cli.parse(runner.runLine(line.replace('\'', '"')));
         }
@@ -341,7 +353,7 @@ class AllStatesTest {
                     .formatted(chunk, warning, total));
         }
 
-        /** One segment on each chunk. */
+        /** Sends a space report with one 256 MiB segment on each of the given chunks. */
         void report(final int version, final int... on) {
             final String rows = IntStream.of(on)
                     .mapToObj(
@@ -351,7 +363,7 @@ class AllStatesTest {
             run("{'command':'reportSpace','em':21,'version':%d,'rows':[%s]}".formatted(version, rows));
         }
 
-        /** Whatever the answer is. */
+        /** Runs a scenario line without checking its result. */
         void ask(final String line) {
             runner.runLine(line.replace('\'', '"'));
         }
@@ -361,7 +373,7 @@ class AllStatesTest {
             runner.runLine("{\"expect\":{\"result\":\"OK\"}}");
         }
 
-        /** The engine's clock is not this machine's. */
+        /** Returns the findings except CLOCKS_DIFFER, because the engine runs on a simulated clock. */
         Diagnosis diagnosis() {
             return new Diagnosis(Diagnosis.of(Observation.of(queries, List.of())).findings().stream()
                     .filter(finding -> finding.code() != HealthCode.CLOCKS_DIFFER)

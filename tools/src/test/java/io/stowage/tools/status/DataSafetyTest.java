@@ -27,7 +27,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** What operators read about survival. Nine nodes with one chunk each stand in three racks; extent manager 21 has 300 extents of 3 replicas. */
+/**
+ * Tests how the commands show which failures the data survives. The cluster has nine nodes with one chunk each in three
+ * racks, and extent manager 21 has 300 extents of 3 replicas.
+ */
 class DataSafetyTest {
     private static final long GIB = 1L << 30;
     private static final int NODES = 9;
@@ -252,7 +255,7 @@ class DataSafetyTest {
                         .formatted(node, 1 + (node - 1) % racks)));
     }
 
-    /** So many segments of 1 GiB on each chunk. */
+    /** Sends a space report with {@code segments[i]} segments of 1 GiB on chunk {@code i + 1}. */
     private void holds(final int em, final int... segments) {
         final String rows = IntStream.range(0, segments.length)
                 .mapToObj(i -> "{'chunk':%d,'tier':'CAPACITY','provision':'THICK','segments':%d,'bytes':%d}"

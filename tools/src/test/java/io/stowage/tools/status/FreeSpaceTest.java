@@ -9,7 +9,7 @@ import io.stowage.tools.status.AllStatesTest.Site;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Free space as user data is never more than the engine grants. */
+/** Checks that the free space that {@code stowage status} shows for user data never exceeds what the engine grants. */
 class FreeSpaceTest {
     private static final long GIB = 1L << 30;
 

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What operators read of a cluster as {@code stowage up} leaves it: one node with three chunks, which its replicas share. */
+/**
+ * Tests the status and health text for a cluster like the one that {@code stowage up} creates: one node with three
+ * chunks and {@code MIN_SPREAD = CHUNK}, so that replicas share the node.
+ */
 class MinSpreadTest {
     private static final long TIB = 1L << 40;
 
@@ -54,7 +57,10 @@ class MinSpreadTest {
                                 + " and each needs a chunk of its own");
     }
 
-    /** The replicas stay where they are, so the text gives the rule and claims nothing of them. */
+    /**
+     * Changing the setting moves no replicas, so the text must state the rule without claiming that existing replicas
+     * follow it.
+     */
     @Test
     void shouldNotClaimThatExistingReplicasAreApartOnceTheSettingHasChanged() {
         site.run("{'command':'setConfig','key':'MIN_SPREAD','value':1}");

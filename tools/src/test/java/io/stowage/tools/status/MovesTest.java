@@ -22,7 +22,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What operators read of balance, drains and stops. Chunk n is on node n in rack n; extent manager 21 holds extents of 3 replicas of 1 GiB. */
+/**
+ * Tests the status and health text for balancing, drains and stop checks. Chunk n is on node n in rack n, and extent
+ * manager 21 has 1 GiB extents of 3 replicas.
+ */
 class MovesTest {
     private static final long GIB = 1L << 30;
     private static final String MOVE =
@@ -258,7 +261,9 @@ class MovesTest {
                 Stream.of(nodes).map(node -> FleetSearch.chunk(fleet, node)).toList());
     }
 
-    /** So many segments on each chunk. */
+    /**
+     * Sends a space report with {@code segments[i]} segments of 1 GiB on chunk {@code i + 1}, followed by a heartbeat.
+     */
     private void holds(final int... segments) {
         final String rows = IntStream.range(0, segments.length)
                 .filter(i -> segments[i] > 0)
@@ -270,7 +275,10 @@ class MovesTest {
         site.run("{'command':'emHeartbeat','em':21," + heartbeat + '}');
     }
 
-    /** Chunks are heard all the while, and the extent manager while it has a heartbeat. */
+    /**
+     * Advances time in steps of 10 s. After each step, sends the chunks' keepalives and, unless {@code heartbeat} is
+     * empty, the extent manager's heartbeat.
+     */
     private void pass(final int seconds) {
         for (int passed = 0; passed < seconds; passed += 10) {
             site.ask("{'tick':10000,'step':5000}");

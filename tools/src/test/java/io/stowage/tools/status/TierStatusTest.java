@@ -21,7 +21,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** What operators read about tiers and locality. Six nodes have one chunk each, with 1,000 GiB of CAPACITY and 100 GiB of PERFORMANCE. */
+/**
+ * Tests the status and health text for tiers and locality. Six nodes have one chunk each, with 1,000 GiB of CAPACITY
+ * and 100 GiB of PERFORMANCE.
+ */
 class TierStatusTest {
     private static final long GIB = 1L << 30;
     private static final int NODES = 6;
@@ -138,7 +141,10 @@ class TierStatusTest {
         assertThat(status()).contains("sink mode NORMAL").doesNotContain("refused", "locality");
     }
 
-    /** So many GiB on each chunk. */
+    /**
+     * Reports the same usage for every chunk, in GiB: {@code capacity} on the CAPACITY tier, and {@code normal} and
+     * {@code pinned} on the PERFORMANCE tier.
+     */
     private void hold(final int capacity, final int normal, final int pinned) {
         for (int chunk = 1; chunk <= NODES; chunk++) {
             site.run(

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The live view fits a screen, and has the worst first. */
+/** Checks that {@code stowage top} fits the terminal, and lists unhealthy and full nodes and chunks first. */
 class TopPageTest {
     private static final long NOW_MS = 1_800_000_000_000L;
     private static final long TIB = 1L << 40;

@@ -15,7 +15,10 @@ import io.stowage.tools.topology.TopologyTree.Leaf;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What stands where, with and without bricks, and nodes that have no chunk yet. */
+/**
+ * Tests the tree that {@code stowage topology show} prints, including nodes with and without a brick, and nodes without
+ * chunks.
+ */
 class TopologyTreeTest {
     private static final long TIB = 1L << 40;
     private static final NodeRow IN_BRICK = node(1, "n1", "b1", false);

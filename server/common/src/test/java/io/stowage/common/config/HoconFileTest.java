@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Configuration files as editors and systems leave them. */
+/** Tests reading configuration files: encodings and line endings from various editors, includes, and error messages. */
 class HoconFileTest {
     private static final String TEXT = "# Halle Z\u00FCrich\nagent {\n  zone = \"Z\u00FCrich\"\n  chunks = 7\n}\n";
 

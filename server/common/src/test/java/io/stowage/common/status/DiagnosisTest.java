@@ -45,13 +45,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What is wrong with a cluster: how bad it is, whom it concerns, until when, and what ends it. */
+/** Tests the health findings for a cluster: their severity, affected components, deadlines and remedies. */
 class DiagnosisTest {
     private static final long NOW_MS = 1_800_000_000_000L;
     private static final long TIB = 1L << 40;
     private static final SteeringStatus STEERING = new SteeringStatus(0, 0, 0, 0, 0, 0, 0, 0);
 
-    /** A cluster that is well, but for what a test changes. */
+    /** The inputs of a diagnosis. They describe a healthy cluster until a test changes a field. */
     private static final class Seen {
         private ClusterStatus status = status(9, 9, 0);
         private long clockApartMs;
@@ -219,7 +219,7 @@ class DiagnosisTest {
         assertThat(seen.diagnosis().findings()).isEmpty();
     }
 
-    /** Four nodes can rebuild a loss, and three of them cannot rebuild the next one. */
+    /** Four nodes can rebuild after a loss. With one node lost, the other three cannot, which deserves a warning. */
     @Test
     void shouldWarnWhereAFurtherNodeIsOnlyAway() {
         seen.headroom = room(3 * TIB, 2 * TIB, 3);
@@ -368,7 +368,7 @@ class DiagnosisTest {
                 .extracting(Finding::text)
                 .containsExactly("DATA_LOST: data is lost: 3 segments cannot be rebuilt from what is left");
 
-        // one that does not count is known by a refusal
+        // An extent manager that reports no count of lost segments is detected by its refused rebuild request.
         seen.troubles = List.of(new TroubleRow(TroubleKind.DATA_LOST, 5, Reason.SOURCES_LOST, 4, 3, "", 0, ""));
         assertThat(seen.diagnosis().findings())
                 .extracting(Finding::text)
@@ -393,7 +393,7 @@ class DiagnosisTest {
                 .containsExactly("CLOCKS_DIFFER: the clocks of the cluster and of this machine are 1 min 30 s apart");
     }
 
-    /** Not even ticks are written then. */
+    /** With a full disk the server journals no ticks, so the cluster's time falls behind. */
     @Test
     void shouldBlameTheFullDiskAndNotTheClocks() {
         seen.clockApartMs = 90_000;
@@ -404,7 +404,7 @@ class DiagnosisTest {
         assertThat(seen.diagnosis().level()).isEqualTo(Level.ERROR);
     }
 
-    /** The last ones are silent. */
+    /** Diagnoses a cluster of {@code count} members, of which only the first {@code heard} respond. */
     private Diagnosis ofMembers(final int count, final int heard) {
         seen.members = IntStream.range(0, count)
                 .mapToObj(member -> new MemberAnswer(

@@ -14,7 +14,7 @@ import io.stowage.server.health.Fleet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Of a pool of 320 GiB, in which some chunks of 96 GiB with 50 GiB allocated are not well. */
+/** Tests the usage summary of a 320 GiB pool with unhealthy chunks, each of 96 GiB with 50 GiB allocated. */
 class FillTest {
     private static final long GIB = 1L << 30;
 

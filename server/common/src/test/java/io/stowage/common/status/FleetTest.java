@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whom people mean by a name. */
+/** Tests how a name or address that a user types is resolved to a chunk or node. */
 class FleetTest {
     private static final Fleet FLEET = new Fleet(
             List.of(chunk(1, 1, 10_201), chunk(2, 1, 10_202), chunk(3, 2, 10_201), chunk(4, 3, 10_201)),

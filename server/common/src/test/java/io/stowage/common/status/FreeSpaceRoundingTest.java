@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Free space is rounded down for display. */
+/** Checks that free space is rounded down for display. */
 class FreeSpaceRoundingTest {
     private static final long GIB = 1L << 30;
 

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an operator reads of what a pool could rebuild, and of what it still takes. */
+/** Tests the status text that says which losses a pool could rebuild, and how much new data it accepts. */
 class HeadroomWordsTest {
     private static final long GIB = 1L << 30;
     private static final int NODES = 4;
 
-    /** Four nodes of a chunk of 1000 GiB, half full, but for what a test changes. */
+    /** Unless a test changes these fields, the pool is half full and has four nodes with one 1000 GiB chunk each. */
     private long allocatedGib = 2_000;
 
     private long newGib = 1_600;
@@ -121,7 +121,7 @@ class HeadroomWordsTest {
                         "if chunk 3 (n3:10201) is lost too, nothing of it can be rebuilt; 990 GiB more on other nodes would allow a full rebuild");
     }
 
-    /** A chunk may be lost, and what the operator asked for may not. */
+    /** The loss of a chunk can be rebuilt in full, but the loss of the configured failure domain cannot. */
     @ParameterizedTest
     @CsvSource({"NODE, node n3", "BRICK, node n3", "RACK, rack r3 of zone z1"})
     void shouldNameTheDomainThatIsConfigured(final FailureDomain domain, final String name) {
@@ -146,7 +146,7 @@ class HeadroomWordsTest {
                 .containsExactly(
                         "if a chunk is lost, it can be rebuilt only on an additional node: extents have up to 3 segments, and each needs a node of its own",
                         "1.3 TiB raw for new data");
-        // Of four nodes one is lost: what it held is rebuilt on the three others.
+        // One of four nodes is already lost, and its data is rebuilt on the other three.
         assertThat(words(loss(500, 0, 500), true).getFirst())
                 .startsWith("if a chunk is lost too, it can be rebuilt only on an additional node: ");
     }
@@ -160,7 +160,10 @@ class HeadroomWordsTest {
                 .startsWith("if rack r3 of zone z1 is lost, it can be rebuilt only on an additional node: ");
     }
 
-    /** The other chunks of its node take what a lost one held, and other nodes cannot. */
+    /**
+     * Every other node already holds a sibling, so a lost chunk can be rebuilt only on the other chunks of its own
+     * node.
+     */
     @Test
     void shouldAskForRoomOnTheNodeWhereEachHasASegment() {
         nodes = 3;

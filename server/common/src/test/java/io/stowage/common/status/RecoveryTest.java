@@ -11,7 +11,7 @@ import io.stowage.server.health.Missing;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What an operator reads of a recovery: how much is missing, what it waits for, and how long it takes. */
+/** Tests the recovery status text: how many segments are missing, what they wait for, and the time left. */
 class RecoveryTest {
     private static final long REPOSITION_MS = 2_000;
     private static final SteeringStatus RUNNING = new SteeringStatus(80, REPOSITION_MS, 0, 0, 0, 0, 0, 0);

@@ -7,7 +7,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Figures as people type them, paste them from a page or a sheet, and copy them from what a command printed. */
+/**
+ * Tests parsing of sizes, durations, shares and counts, whether typed or pasted from web pages, spreadsheets or command
+ * output.
+ */
 class QuantityTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """

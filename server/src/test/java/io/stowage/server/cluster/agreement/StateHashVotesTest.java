@@ -92,7 +92,7 @@ class StateHashVotesTest {
         assertThat(votes.vote(2, POSITION, MINE, RULES)).isEqualTo(OPEN);
     }
 
-    /** All members were started with new limits, and read what they said before. */
+    /** All members were restarted with new limits, and replay their earlier votes. */
     @Test
     void shouldNotMindTheRulesOfAnEarlierStart() {
         votes.open(POSITION, MINE);
@@ -102,7 +102,10 @@ class StateHashVotesTest {
         assertThat(votes.vote(2, POSITION, MINE, OTHER_ONES)).isEqualTo(OPEN);
     }
 
-    /** The same, and this member was away when the others said it: its own word comes only now. */
+    /**
+     * The other members voted with the old limits while this one was down. Its own vote, with the new limits, comes in
+     * a later term.
+     */
     @Test
     void shouldNotMindTheRulesThatOthersHadInAnEarlierTerm() {
         votes.open(POSITION, MINE);

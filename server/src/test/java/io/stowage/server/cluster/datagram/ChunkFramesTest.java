@@ -25,7 +25,7 @@ class ChunkFramesTest {
         assertThat(read(message.length())).isTrue();
         assertThat(heard).containsExactly("11 1 one", "12 -2 ", "13 3 three");
 
-        // when: it is used again
+        // when: the message is reused
         message.clear();
         heard.clear();
         add(14, 4, "four");

@@ -78,7 +78,7 @@ class MaintenanceWatchTest {
 
     @Test
     void shouldYieldWhereItsNodeCameAfterAnotherWasRemoved() {
-        // given: the third node takes the place of the first in the table
+        // given: the third node reuses the first node's table row
         apply(frames.removeNode(OTHER));
         apply(frames.registerNode("10.0.0.3", "third"));
 

@@ -18,7 +18,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.IdleStrategy;
 
-/** Answers as a consensus module does that stands at a step of an election, on a thread of its own: that its member leads. */
+/**
+ * A fake consensus module in a fixed election state. On its own thread, it replies to every members query that its own
+ * member is the leader.
+ */
 final class AnsweringModule implements AutoCloseable {
     static final int MEMBER = 2;
     static final int QUESTIONS = 104;

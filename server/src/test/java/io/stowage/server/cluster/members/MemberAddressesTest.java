@@ -53,7 +53,7 @@ class MemberAddressesTest {
                 .members("0=alpha.test:5710")
                 .memberId(0);
         final AddressCache cache = new AddressCache((name, parameter, isAgain) -> answer, () -> 0);
-        // Awaited here, so that the startup timeout plays no part.
+        // Wait for the lookup here, so that the startup timeout cannot affect the test.
         cache.address("alpha.test", TimeUnit.MINUTES.toNanos(1));
         new MemberAddresses(ctx, new MemberNames(ctx.members(), ListedHosts.NONE), cache).close();
         return cache.address("alpha.test", 0);

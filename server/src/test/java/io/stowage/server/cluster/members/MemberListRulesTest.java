@@ -11,7 +11,7 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** A member list must be of the cluster that is configured; all else is the engine's to judge. */
+/** Tests the check that a member list matches the configured members. The engine validates everything else. */
 class MemberListRulesTest {
     private static final String NAMED = "0=alpha:5710,1=beta:5710,2=gamma:5710";
 
@@ -66,7 +66,7 @@ class MemberListRulesTest {
         return new MemberListRules(MemberEndpoints.parse(members)).judge(buffer, 0, list(entries));
     }
 
-    /** Members and their hosts, one after the other. Returns the length of the frame. */
+    /** Encodes a member list from alternating member IDs and hosts. Returns the length of the frame. */
     private int list(final Object... entries) {
         final SetMemberListEncoder encoder =
                 new SetMemberListEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where the names of members lead by a member list, and the file in which a member keeps it. */
+/** Tests how a member list overrides the resolution of members' host names, and the file that stores the list. */
 class MemberNamesTest {
     private static final MemberEndpoints MEMBERS = MemberEndpoints.parse("0=localhost:5710,1=beta:5710,2=gamma:5710");
     private static final ListedHosts MOVED = new ListedHosts(3, Map.of(0, "", 1, "", 2, "127.0.0.9"));

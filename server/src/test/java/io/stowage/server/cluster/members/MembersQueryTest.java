@@ -27,14 +27,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A member is asked what it knows in the moment in which it ends: there is no answer, and whoever asked goes on. */
+/**
+ * Tests querying a member for the cluster's membership, including during an election and while the member shuts down.
+ */
 @Timeout(120)
 class MembersQueryTest {
     private static final int ERROR_LOG_BYTES = 1 << 20;
     private static final int PAGE_BYTES = 4 << 10;
     private static final long TIMEOUT_MS = 2_000;
 
-    /** Longer than a client of Aeron needs to see that its driver is gone. */
+    /** Longer than an Aeron client takes to detect that its driver has exited. */
     private static final long LONG_MS = 30_000;
 
     @TempDir
@@ -46,7 +48,7 @@ class MembersQueryTest {
             // given
             final int leader = cluster.awaitLeader().memberId();
 
-            // when: it leads a moment before its election is over
+            // when: retry, because a member becomes leader shortly before its election ends
             final List<ClusterMembership> answers = new ArrayList<>();
             cluster.await(
                     () -> {
@@ -83,7 +85,7 @@ class MembersQueryTest {
                         .aeronDirectoryName(driver.aeronDirectoryName())
                         .errorHandler(thrownByTheCall -> {}));
                 AnsweringModule module = new AnsweringModule(aeron, state)) {
-            // given a member that starts: it answers that it leads itself
+            // given a starting member, which reports itself as the leader
             mark.signalReady(System.currentTimeMillis());
             module.start();
 
@@ -109,7 +111,7 @@ class MembersQueryTest {
             // given a member that has no consensus module yet
             mark.signalReady(System.currentTimeMillis());
 
-            // when it ends while somebody asks
+            // when it shuts down during the query
             final Thread ending = new Thread(() -> {
                 final IdleStrategy idle = IdleStrategyKind.BACKOFF.create();
                 while (!isAsked(driver)) {
@@ -152,7 +154,7 @@ class MembersQueryTest {
         return mark;
     }
 
-    /** Whether anybody is connected to a driver. */
+    /** Returns whether any Aeron client is connected to the driver. */
     private static boolean isAsked(final MediaDriver driver) {
         final AtomicBoolean isAsked = new AtomicBoolean();
         driver.context().countersManager().forEach((counterId, typeId, key, label) -> {

@@ -24,8 +24,9 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Makes the newest snapshot of a member that stands still one of another history: that in which the first node has another name, or that
- * which is shorter by a word. It is sound in itself, with right hashes; only the other members' are not the same.
+ * Rewrites the newest snapshot of a stopped member to simulate divergence: either the first node has another name, or
+ * the log position is 8 bytes lower. The snapshot remains valid, with correct hashes, but differs from those of the
+ * other members.
  */
 public final class DoctoredSnapshot {
     private static final int SERVICE = 0;
@@ -38,7 +39,7 @@ public final class DoctoredSnapshot {
     private final byte[] bytes;
     private final List<Message> messages = new ArrayList<>();
 
-    /** Where the parts of a message lie in the file. */
+    /** The file offsets and lengths of a message's fragments. */
     private record Message(List<Integer> offsets, List<Integer> lengths) {
         int length() {
             return lengths.stream().mapToInt(Integer::intValue).sum();
@@ -53,12 +54,12 @@ public final class DoctoredSnapshot {
         readMessages();
     }
 
-    /** Another name. */
+    /** Changes the first node's name in the member's newest snapshot. */
     public static void in(final Path home) throws IOException {
         new DoctoredSnapshot(home, 0).replaceState();
     }
 
-    /** The same names, as if a word of the log had not been applied. */
+    /** Lowers the log position of the member's newest snapshot, as if 8 bytes of the log had not been applied. */
     public static void shorten(final Path home) throws IOException {
         new DoctoredSnapshot(home, Long.BYTES).replaceState();
     }
@@ -111,7 +112,7 @@ public final class DoctoredSnapshot {
         Files.write(file, bytes);
     }
 
-    /** Aeron's own messages come before. */
+    /** Returns the index of Stowage's BEGIN message, which follows Aeron's own messages. */
     private int begin() {
         for (int i = 0; i < messages.size(); i++) {
             if (messages.get(i).length() == MemberSnapshotLayout.LENGTH
@@ -166,7 +167,9 @@ public final class DoctoredSnapshot {
         }
     }
 
-    /** Otherwise the member would find the snapshot damaged, and fetch the leader's. */
+    /**
+     * Recomputes a fragment's checksum. Otherwise the member would find the snapshot damaged, and fetch the leader's.
+     */
     private void updateChecksum(final int payload, final int length) {
         final CRC32C checksum = new CRC32C();
         checksum.update(bytes, payload, BitUtil.align(length, FrameDescriptor.FRAME_ALIGNMENT));

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever reaches the port of a member's archive speaks to all that the cluster has agreed on. */
+/** Tests access control on a member's archive port, which exposes the whole replicated log, and on state hash votes. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ArchiveAccessTest {
     private final Secrets secrets = Secrets.generate(new SecureRandom()).withMembers(new SecureRandom(), List.of(0));
@@ -94,7 +94,7 @@ class ArchiveAccessTest {
         assertThat(cluster.member(0).isRunning()).isTrue();
     }
 
-    /** A member that is voted down stops for good. */
+    /** Forged votes would be dangerous, because a member that is outvoted stops permanently. */
     @Test
     void shouldTakeNoVoteInTheNameOfAnotherMember() {
         final int self = Secrets.senderOf(0);

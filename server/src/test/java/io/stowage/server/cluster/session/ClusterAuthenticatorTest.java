@@ -75,7 +75,7 @@ class ClusterAuthenticatorTest {
         assertThat(proxy.isRejected).isTrue();
     }
 
-    /** While secrets are changed, this member and the one that asks may have only one of them in common. */
+    /** During secret rotation, this member and the connecting one may have only one secret in common. */
     @Test
     void shouldAcceptAMemberByAnyOfItsSecrets(@TempDir final Path directory) throws IOException {
         final Secrets next = Secrets.generate(new SecureRandom()).withMembers(new SecureRandom(), List.of(1));
@@ -245,7 +245,7 @@ class ClusterAuthenticatorTest {
         return new ClusterAuthenticator(CLUSTER, RULES, new SessionContext().secrets(secrets), isLocal, () -> true);
     }
 
-    /** What Aeron Cluster would have been told. */
+    /** Records the challenge, principal or rejection that the authenticator passes to Aeron Cluster. */
     private static final class Proxy implements SessionProxy {
         private byte @Nullable [] challenge;
         private byte @Nullable [] principal;

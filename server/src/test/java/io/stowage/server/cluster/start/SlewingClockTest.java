@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A clock that is set, forwards or backwards, and the time that the cluster counts meanwhile. */
+/** Tests that cluster time converges gradually and monotonically when the wall clock jumps forwards or backwards. */
 class SlewingClockTest {
     private static final long BEGIN_MS = 1_000_000;
 

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
-/** Prints a cluster as versions of Ceph do. */
+/** Formats a test cluster like the {@code ceph osd df} and {@code ceph osd tree} output of several Ceph releases. */
 final class CephReport {
     private CephReport() {}
 
-    /** A bucket, or an OSD if the ID is not negative. */
+    /** An entry of the CRUSH tree: a bucket if the ID is negative, otherwise an OSD. */
     private record Item(int id, int depth, String type, String name, Cluster below, List<Integer> children) {
         double weight() {
             return below.drives().stream().mapToLong(Drive::size).sum() / 1024.0;
@@ -81,7 +81,7 @@ final class CephReport {
                 .replace('\'', '"');
     }
 
-    /** Nautilus and later. */
+    /** Formats the cluster like {@code ceph osd df tree} in Ceph Nautilus and later. */
     static String dfTree(final Cluster cluster) {
         final LongFunction<String> size = bytes -> rounded(bytes, " ", 10);
         return items(cluster).stream()
@@ -99,7 +99,10 @@ final class CephReport {
                         total(cluster, size, true)));
     }
 
-    /** Luminous: no status, and three digits. */
+    /**
+     * Formats the cluster like {@code ceph osd df tree} in Ceph Luminous: no status column, and sizes with three
+     * significant digits.
+     */
     static String dfTreeWithoutStatus(final Cluster cluster) {
         final LongFunction<String> size = bytes -> rounded(bytes, "", 100);
         return items(cluster).stream()
@@ -112,7 +115,10 @@ final class CephReport {
                         total(cluster, size, false)));
     }
 
-    /** Jewel: no classes, and sizes that are rounded down. */
+    /**
+     * Formats the cluster like {@code ceph osd df} followed by {@code ceph osd tree} in Ceph Jewel: no device classes,
+     * and sizes rounded down to GiB.
+     */
     static String dfAndTree(final Cluster cluster) {
         final LongFunction<String> size = bytes -> bytes == 0 ? "0" : (bytes >> 30) + "G";
         final StringBuilder df = new StringBuilder("ID WEIGHT  REWEIGHT SIZE   USE    AVAIL  %USE  VAR  PGS\n");

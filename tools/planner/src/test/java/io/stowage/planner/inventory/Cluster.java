@@ -9,18 +9,21 @@ import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/** A cluster as it really is, which a {@link Report} describes as a storage system would. */
+/** The true state of a test cluster. A {@link Report} formats it as a storage system would report it. */
 public record Cluster(List<Drive> drives) {
     public static final long GIB = 1L << 30;
 
-    /** Sizes are in GiB. A drive that is down reports none of them. */
+    /** One drive, with sizes in GiB. A drive that is down reports all its sizes as zero. */
     public record Drive(int id, String node, String rack, long size, long used, long free, boolean isDown) {
         long reported(final ToLongFunction<Drive> gib) {
             return isDown ? 0 : gib.applyAsLong(this) * GIB;
         }
     }
 
-    /** Nodes {@code n0}, {@code n1} and so on in one rack, with drives of that size and usage; a negative usage means down. */
+    /**
+     * Creates nodes {@code n0}, {@code n1} and so on in one rack, with one drive for each element of {@code used}.
+     * Sizes are in GiB; a negative usage marks the drive as down.
+     */
     public static Cluster of(final int drivesPerNode, final long size, final long... used) {
         final List<Drive> drives = new ArrayList<>();
         for (int i = 0; i < used.length; i++) {
@@ -29,7 +32,7 @@ public record Cluster(List<Drive> drives) {
         return new Cluster(drives);
     }
 
-    /** The first drive is up. */
+    /** Creates a random cluster of 4 to 13 nodes. Its first drive is always up. */
     static Cluster random(final RandomGenerator random, final int mostPerNode, final boolean hasDown) {
         final List<Drive> drives = new ArrayList<>();
         final int nodes = random.nextInt(4, 14);
@@ -45,7 +48,7 @@ public record Cluster(List<Drive> drives) {
         return new Cluster(drives);
     }
 
-    /** The same, with only so much free space on each drive. */
+    /** Returns a copy in which each drive has {@code free} GiB of free space, regardless of its size and usage. */
     public Cluster withFree(final long free) {
         return new Cluster(drives.stream()
                 .map(one -> new Drive(one.id, one.node, one.rack, one.size, one.used, free, one.isDown))

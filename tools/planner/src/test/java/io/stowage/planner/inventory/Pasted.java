@@ -4,7 +4,7 @@ import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads text as {@code plan --of -} does. */
+/** Parses an inventory from a string, as {@code plan --of -} does from standard input. */
 public final class Pasted {
     private Pasted() {}
 

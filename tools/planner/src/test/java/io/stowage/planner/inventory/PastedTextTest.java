@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The layouts and faults that {@link RandomInventoryTest} does not produce. */
+/** Tests the layouts and defects of pasted inventories that {@link RandomInventoryTest} does not generate. */
 class PastedTextTest {
     private static final Cluster FOUR = Cluster.of(1, 1_000, 400, 400, 400, 400);
 
@@ -146,7 +146,7 @@ class PastedTextTest {
                 .hasMessageStartingWith("standard input: it is larger than 32 MiB");
         assertThat(given.get()).isLessThan(33L << 20);
 
-        // Reading would fail on the first byte, which is not UTF-8.
+        // The first byte is invalid UTF-8, so reading the file before checking its size would give a different error.
         final Path huge = Files.write(scratch.resolve("huge"), new byte[] {(byte) 0xC0});
         try (RandomAccessFile sparse = new RandomAccessFile(huge.toFile(), "rw")) {
             sparse.setLength(100 << 20);

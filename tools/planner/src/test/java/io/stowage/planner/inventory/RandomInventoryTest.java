@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Prints random clusters in each format, saves them as people do, and reads them back. */
+/**
+ * Formats random clusters in each inventory format, applies typical copy-and-paste distortions, and checks that they
+ * are parsed back correctly.
+ */
 class RandomInventoryTest {
     private static final int SEEDS = 25;
     private static final List<UnaryOperator<String>> VARIATIONS = List.of(
@@ -63,7 +66,7 @@ class RandomInventoryTest {
 
     private static void assertSame(
             final Cluster cluster, final Drive drive, final Disk disk, final Report report, final String what) {
-        // Ceph's text has %USE with two decimals, and weights with five.
+        // Allow for rounding: Ceph's text has %USE with two decimals, and weights with five.
         final long size = drive.size() * Cluster.GIB;
         final long error = report.name().startsWith("CEPH") ? size / 2_000 : 0;
         assertThat(disk.place().node()).as(what).isEqualTo(drive.node());
@@ -76,7 +79,8 @@ class RandomInventoryTest {
             assertThat(disk.usedBytes()).as(what).isCloseTo(drive.used() * Cluster.GIB, within(error));
             return;
         }
-        // At least the mean of the others: their fill if the size is known, else their data.
+        // The estimate for a down drive is at least the running drives' mean: of their utilisation if its size is
+        // known, otherwise of their used bytes.
         final long others = report.listsDisks()
                 ? cluster.reported(Drive::size)
                 : size * cluster.drives().stream().filter(one -> !one.isDown()).count();
@@ -86,7 +90,7 @@ class RandomInventoryTest {
                 .isGreaterThanOrEqualTo((long) ((double) cluster.reported(Drive::used) / others * size) - error - 1);
     }
 
-    /** LINSTOR has no totals. */
+    /** The excluded formats have no totals. */
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.MATCH_NONE,

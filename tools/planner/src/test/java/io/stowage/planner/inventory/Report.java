@@ -6,7 +6,10 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Prints a cluster as a version of a storage system does, or as somebody keeps it in a spreadsheet. */
+/**
+ * The inventory formats in which a test cluster can be written: the output of various storage systems and versions, and
+ * spreadsheets.
+ */
 public enum Report {
     CEPH_JSON,
     CEPH_DF_TREE,
@@ -44,12 +47,12 @@ public enum Report {
         };
     }
 
-    /** Whether the system lists a node's disks one by one. */
+    /** Returns whether the format lists a node's disks individually. */
     boolean listsDisks() {
         return name().startsWith("CEPH") || this == CSV || this == MARKDOWN;
     }
 
-    /** SeaweedFS omits a server that is down. */
+    /** Returns whether the format lists servers that are down. SeaweedFS omits them. */
     boolean listsDown() {
         return !name().startsWith("SEAWEED");
     }

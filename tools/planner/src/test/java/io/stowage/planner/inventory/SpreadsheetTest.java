@@ -6,11 +6,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** In the tables, a slash ends a line. */
+/**
+ * Tests parsing inventories from CSV, Markdown and similar tables. In the test data, a slash represents a line break.
+ */
 class SpreadsheetTest {
     private static final long TB = 1_000_000_000_000L;
 
-    /** Nodes a and b each have two disks of 4 TB that hold 1 TB. */
+    /** Every table describes nodes a and b, each with two 4 TB disks of which 1 TB is used. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -9,7 +9,10 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What an extent manager of the history tells, told of the places of the other history. */
+/**
+ * Tests how an extent manager's reports and deltas from the original history are mapped to the placements of the
+ * what-if history.
+ */
 class LedgerTest {
     private static final long SIZE = 256L << 20;
     private static final int THICK = 0;
@@ -37,7 +40,10 @@ class LedgerTest {
         return rows;
     }
 
-    /** One segment is on chunk 1 and on 4 there, another on chunk 2 and on 1 there. */
+    /**
+     * Grants and reports two segments. They are on chunks 1 and 2 in the original history, and on chunks 4 and 1
+     * respectively in the what-if history.
+     */
     @BeforeEach
     void holdTwo() {
         held.granted(1, false, thick(1), new Spot(4, SIZE));
@@ -110,10 +116,10 @@ class LedgerTest {
         assertThat(ledger.change(rows(Map.of(thick(1), ONE_LESS, thin(1), ONE))).all())
                 .isEqualTo(Map.of(thick(4), ONE_LESS, thin(4), ONE));
 
-        // Chunk 1 measured; its one thin segment is on chunk 4 there, so that chunk 1 has none there.
+        // Chunk 1's only thin segment is on chunk 4 in the what-if history, so its measured usage moves to chunk 4.
         assertThat(shares.measured(1, 0, 0, 100)).isZero();
         assertThat(shares.measured(4, 0, 0, 0)).isEqualTo(100);
-        // What no segment stands for stays.
+        // Usage that belongs to no known segment stays on its chunk.
         assertThat(shares.measured(5, 0, 0, 30)).isEqualTo(30);
     }
 
@@ -132,8 +138,8 @@ class LedgerTest {
     void shouldNotHaveASegmentWrittenBeyondItsSize() {
         ledger.change(rows(Map.of(thick(1), ONE_LESS, thin(1), ONE)));
 
-        // Two more were written on chunk 1 that nothing is known of: they stay there, and only the one that is known
-        // is on chunk 4.
+        // Chunk 1 measures three segments' worth, but only one segment is known. That much moves to chunk 4, and the
+        // rest stays.
         assertThat(shares.measured(1, 0, 0, 3 * SIZE)).isEqualTo(2 * SIZE);
         assertThat(shares.measured(4, 0, 0, 0)).isEqualTo(SIZE);
     }
